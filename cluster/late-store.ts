@@ -2,7 +2,7 @@
 // nothing.
 
 import { errorMessage } from "./error-message.ts";
-import type { ReadMarks } from "./read-marks.ts";
+import type { ReadMarks } from "./feed/read-marks.ts";
 import { type StateStore, StoreUnavailable } from "./store.ts";
 
 export interface LateStore extends StateStore {

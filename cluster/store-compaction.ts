@@ -1,8 +1,8 @@
 // Keeps a cluster's store small: compacts history that is no longer needed, defragments the members one at a
 // time, and lets a full store accept writes again. Runs only on the box whose etcd is the leader.
 
-import type { StoreFile, StoreSize } from "./etcd-database-file.ts";
-import { HistoryHorizon } from "./history-horizon.ts";
+import type { StoreFile, StoreSize } from "./etcd/etcd-database-file.ts";
+import { HistoryHorizon } from "./feed/history-horizon.ts";
 import { LogRotation } from "./log-rotation.ts";
 import type { Revision, StateStore } from "./store.ts";
 

@@ -1,8 +1,8 @@
 // Dumps a store as lines of text, and loads such a dump. A dump holds one revision, with a checksum on each
 // line and an end marker, so that a truncated or altered file is rejected.
 import { crc32 } from "node:zlib";
-import { lockDirectory } from "./data-lock.ts";
-import { type EmbeddedStore, openEmbeddedStore } from "./embedded-store.ts";
+import { lockDirectory } from "./lmdb/data-lock.ts";
+import { type EmbeddedStore, openEmbeddedStore } from "./lmdb/embedded-store.ts";
 import { type Revision, type StateStore, StoreDamaged } from "./store.ts";
 import { fillStore, type Item } from "./store-migration.ts";
 

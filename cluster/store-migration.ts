@@ -3,7 +3,7 @@
 // which holds the store's new id (its incarnation). That record is written last, after everything else is
 // verified.
 import { createHash, type Hash } from "node:crypto";
-import type { EmbeddedStore } from "./embedded-store.ts";
+import type { EmbeddedStore } from "./lmdb/embedded-store.ts";
 import { type KeyValue, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
 
 /**

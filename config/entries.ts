@@ -30,7 +30,7 @@ export interface SettingDescription {
   readonly example: string;
   /** The kind of value; plain text if absent. */
   readonly entry?: ValueKind;
-  /** The value is a secret, and goes to these boxes. It is stored sealed: no list, support bundle or log shows it. */
+  /** The value is a secret, and goes to these boxes. It is stored encrypted: no list, support bundle or log shows it. */
   readonly secret?: SecretHolders;
   /** The boxes that get the value if it is an address with a password. Only voters, if absent. */
   readonly passwordInAddress?: SecretHolders;

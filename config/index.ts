@@ -13,6 +13,7 @@ export {
   loadLayersInSteps,
   type SettingsFile,
 } from "./load.ts";
+export { proxyPattern } from "./proxy.ts";
 export type { Config } from "./schema.ts";
 export {
   commonSettings,
@@ -33,4 +34,3 @@ export {
   readChangeHistory,
 } from "./settings-file-format.ts";
 export { type Listen, parseListen } from "./values.ts";
-export { proxyPattern } from "./proxy.ts";

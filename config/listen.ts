@@ -1,5 +1,5 @@
 // The settings of the addresses at which a box listens.
-import { booleanSetting, listenSetting, section, local, scopes, ofSite } from "./entries.ts";
+import { booleanSetting, listenSetting, local, ofSite, scopes, section } from "./entries.ts";
 
 export const listen = section({
   http: listenSetting("Where the pages and the API are served.", "127.0.0.1:8080")

@@ -6,10 +6,10 @@ import {
   choiceSetting,
   integerSetting,
   listenSetting,
-  section,
   ofBox,
-  scopes,
   type SecretHolders,
+  scopes,
+  section,
 } from "./entries.ts";
 
 const serverSetting = (description: string, example: string) =>

@@ -5,10 +5,10 @@ import {
   integerSetting,
   listenSetting,
   MiB,
-  section,
-  sizeSetting,
   ofBox,
   scopes,
+  section,
+  sizeSetting,
 } from "./entries.ts";
 
 export const scanSettings = section({

@@ -2,6 +2,7 @@
 // error messages and the settings form are generated from it, and defaults stand only here and in its
 // sections. Drivers validate their own options.
 import { z } from "zod";
+import { isAddressOrNetwork } from "./addresses.ts";
 import { parseCertificates } from "./certificates.ts";
 import { cutOff } from "./cut-off.ts";
 import { maxTerminalsOfBox, terminal } from "./devices.ts";
@@ -11,23 +12,22 @@ import {
   durationSetting,
   integerSetting,
   listenSetting,
+  local,
   nameSetting,
-  section,
   ofBox,
   ofSite,
   scopes,
-  local,
+  section,
 } from "./entries.ts";
+import { librarySettings } from "./library.ts";
 import { listen } from "./listen.ts";
 import { mail, mailToPrint } from "./mail.ts";
 import { messages } from "./messages.ts";
-import { librarySettings } from "./library.ts";
+import { proxySettings } from "./proxy.ts";
 import { scanSettings } from "./scans.ts";
 import { securityContact } from "./security-contact.ts";
 import { snmp } from "./snmp.ts";
 import { inspect, spool } from "./spool.ts";
-import { isAddressOrNetwork } from "./addresses.ts";
-import { proxySettings } from "./proxy.ts";
 
 /** The current version of the file format. Older files are read through migrations.ts. */
 export const configVersion = 1;

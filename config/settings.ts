@@ -9,11 +9,11 @@ import {
   type ValueKind,
 } from "./entries.ts";
 import { valueAt } from "./error-messages.ts";
+import { librarySettingNames } from "./library.ts";
 import { defaultConfig } from "./load.ts";
 import { type Config, configSchema } from "./schema.ts";
 import { formatDuration, formatSize } from "./values.ts";
 import { fieldsOf, findDescription, formatSettingPath, type Path, schemaAt } from "./walk.ts";
-import { librarySettingNames } from "./library.ts";
 
 export interface Setting extends Required<Pick<SettingDescription, "what" | "mustBe" | "example" | "entry">> {
   /** The full name, such as "spool.holdHours". */

@@ -8,10 +8,10 @@ import {
   integerSetting,
   MiB,
   nameSetting,
-  section,
-  sizeSetting,
   ofBox,
   scopes,
+  section,
+  sizeSetting,
 } from "./entries.ts";
 
 /** A fifth of the box's jobs, as a person's bytes are a fifth of the box's. */

@@ -8,33 +8,33 @@ import {
   type RevisionChanges,
   type StateStore,
   StoreUnavailable,
-} from "../cluster/index.ts";
-import type { Account } from "./domain/money/account.ts";
-import type { ConversionEngine } from "./domain/jobs/conversion-plan.ts";
+} from "#cluster/index.ts";
 import { assert } from "./domain/bug.ts";
 import { defined } from "./domain/defined.ts";
 import type { AccountId, BoxId, JobId, UserId } from "./domain/ids.ts";
+import type { ConversionEngine } from "./domain/jobs/conversion-plan.ts";
 import type { Job } from "./domain/jobs/job.ts";
-import type { Row } from "./domain/money/ledger.ts";
-import type { Domains } from "./domain/people/login.ts";
 import type { PrintRoomOrder } from "./domain/jobs/print-room-order.ts";
 import { isQuotaAccount } from "./domain/limits/quota.ts";
+import type { Account } from "./domain/money/account.ts";
+import type { Row } from "./domain/money/ledger.ts";
+import type { Domains } from "./domain/people/login.ts";
 import { isRefusal, type RefusalCode } from "./domain/refusal.ts";
 import { yieldToEventLoop } from "./runtime/event-loop.ts";
-import { sendGuarded } from "./state/request-safeguards.ts";
 import { Fault } from "./runtime/faults.ts";
+import { sendGuarded } from "./state/access/request-safeguards.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
-import { type EndedJob, JobIndex } from "./state/job-index.ts";
 import { type Fact, isLimitKey } from "./state/facts.ts";
-import { KeptRecords } from "./state/kept-records.ts";
-import { keys, type OutboxRow, type Records } from "./state/keys.ts";
-import { listTextWrites, parseStored } from "./state/long-records.ts";
-import { People } from "./state/people.ts";
+import { prepareRights } from "./state/limits/rights.ts";
+import { People } from "./state/people/people.ts";
 import { type Answer, answerQuery, type Query, type QueryName } from "./state/queries.ts";
-import type { StateReader } from "./state/reader.ts";
-import { type DecideLocally, startRehearsal } from "./state/rehearsal.ts";
-import { prepareRights } from "./state/rights.ts";
-import { hasTables } from "./state/tables.ts";
+import { type EndedJob, JobIndex } from "./state/release/job-index.ts";
+import { KeptRecords } from "./state/storage/kept-records.ts";
+import { keys, type OutboxRow, type Records } from "./state/storage/keys.ts";
+import { listTextWrites, parseStored } from "./state/storage/long-records.ts";
+import type { StateReader } from "./state/storage/reader.ts";
+import { type DecideLocally, startRehearsal } from "./state/storage/rehearsal.ts";
+import { hasTables } from "./state/storage/tables.ts";
 
 export interface Accounting {
   /**
@@ -114,7 +114,7 @@ type TrimmedPrefix =
 /** The records that `amend` can rewrite. "/q/" stands for all that every box has. */
 type AmendedRecords = Records & { readonly "/q/": unknown };
 /** How often `amend` tries a record that commands keep changing. */
-const maxAmendTries = 5;
+const maxAmendAttempts = 5;
 
 export interface AccountingDeps extends Pick<StateReader, "isBoxSilent"> {
   /** This box's id, if it is part of a cluster. */
@@ -347,7 +347,7 @@ export class BoxAccounting implements Accounting {
 
   async #amendRecord(key: string, change: (record: unknown) => unknown): Promise<boolean> {
     const { store, sleep, replica, booked = replica } = this.#deps;
-    for (let tries = 0; tries < maxAmendTries; tries++) {
+    for (let tries = 0; tries < maxAmendAttempts; tries++) {
       const found = booked.get(key);
       if (!store || !found) return false;
       const before = parseStored(key, found.value, (part) => booked.get(part));

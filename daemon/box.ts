@@ -1,13 +1,13 @@
 // The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing
 // here decides anything.
 
-import { restoreEngine, StoreDamaged, StoreInUse, StoreUnavailable } from "../cluster/index.ts";
-import type { Config } from "../config/index.ts";
+import { restoreEngine, StoreDamaged, StoreInUse, StoreUnavailable } from "#cluster/index.ts";
+import type { Config } from "#config/index.ts";
 import type { MoneyMovement } from "./boxes/box-id.ts";
-import { readRole } from "./boxes/box-role.ts";
 import { waitForMissedErasures } from "./boxes/catching-up.ts";
 import type { Engine } from "./boxes/engine.ts";
 import { openCluster } from "./boxes/engine-start.ts";
+import { readRole } from "./boxes/membership/box-role.ts";
 import { prefetchAllowances } from "./boxes/offline-adapter.ts";
 import type { StartupCore } from "./core.ts";
 import type { RestoreInput } from "./domain/boxes/backup.ts";
@@ -25,6 +25,19 @@ import {
   runPendingRestore,
   startFeatures,
 } from "./features.ts";
+import { startPrinting } from "./printing/start.ts";
+import { createCatchUp } from "./runtime/catch-up.ts";
+import { type Clock, systemClock } from "./runtime/clock.ts";
+import type { MachineTime } from "./runtime/clock-watch.ts";
+import type { HashCost } from "./runtime/crypto/password-hashing.ts";
+import { Fault, isFault } from "./runtime/faults.ts";
+import { makeDirectory } from "./runtime/files.ts";
+import { type BoxLog, openBoxLog } from "./runtime/logs/box-log.ts";
+import { createLog, type Log, teeWithStderr } from "./runtime/logs/log.ts";
+import { forwardLog } from "./runtime/logs/log-forwarding.ts";
+import { growInLargeSteps } from "./runtime/memory.ts";
+import { systemRandom, uuidv7 } from "./runtime/random.ts";
+import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
 import {
   type BoxSettings,
   type ListenFlags,
@@ -37,31 +50,18 @@ import {
   findListenProblems,
   portsOf,
 } from "./settings/listen-addresses.ts";
-import { openCore } from "./start-up/open-core.ts";
-import { startPrinting } from "./printing/start.ts";
 import {
   recordNotices,
   recordSettings,
   recordSettingsChanges,
   type SettingsRecord,
 } from "./settings/recorded-settings.ts";
+import { encryptSettingsAfterUpgrade } from "./settings/settings-encryption.ts";
+import { forgetSiteSecrets, readOwnSettings, undoSettings } from "./settings/settings-file.ts";
+import { openCore } from "./start-up/open-core.ts";
 import { followSharedSettings } from "./start-up/open-settings.ts";
 import { createRestartControl, type RestartState } from "./start-up/restart-state.ts";
-import { type BoxLog, openBoxLog } from "./runtime/box-log.ts";
-import { createCatchUp } from "./runtime/catch-up.ts";
-import { type Clock, systemClock } from "./runtime/clock.ts";
-import type { MachineTime } from "./runtime/clock-watch.ts";
-import { Fault, isFault } from "./runtime/faults.ts";
-import { makeDirectory } from "./runtime/files.ts";
-import { createLog, type Log, teeWithStderr } from "./runtime/log.ts";
-import { forwardLog } from "./runtime/log-forwarding.ts";
-import { growInLargeSteps } from "./runtime/memory.ts";
-import type { HashCost } from "./runtime/password-hashing.ts";
-import { systemRandom, uuidv7 } from "./runtime/random.ts";
-import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
-import { forgetSiteSecrets, readOwnSettings, undoSettings } from "./settings/settings-file.ts";
-import { sealSettingsAfterUpgrade } from "./settings/settings-sealing.ts";
 import { startSecretWithdrawal } from "./upkeep/secret-withdrawal.ts";
 import { setPlaceUsage } from "./words/place-usage.ts";
 
@@ -237,7 +237,7 @@ async function build(
   await waitForMissedErasures(engine, clock);
   await repeatErasuresAfterRestore(base);
   recordSettingChanges(engine, settings, { ...base, keys });
-  await sealSettingsAfterUpgrade(base);
+  await encryptSettingsAfterUpgrade(base);
   const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books: ledger.books });
   shutdown.add("presence", prefetchAllowances(access, accounting, printing.spool, box));
   const catchUp = createCatchUp([() => printing.arrivals.caughtUp(), () => ledger.keeper.caughtUp()], clock);

@@ -1,28 +1,28 @@
 // The core of a box: the services that every feature may use. A feature declares anything else that it needs
 // in its own `service.ts`, and `daemon/features.ts` supplies it.
 
-import type { Config } from "../config/index.ts";
-import type { SharedSettings } from "./settings/shared-settings.ts";
-import type { OperatorScope } from "./state/queries/query-table.ts";
+import type { Config } from "#config/index.ts";
 import type { Accounting, BoxAccounting } from "./accounting.ts";
 import type { LedgerReader } from "./books/ledger-reader.ts";
 import type { BoxRole } from "./domain/boxes/box.ts";
-import type { BoxId, UserId } from "./domain/ids.ts";
 import type { CutOff } from "./domain/boxes/offline-status.ts";
-import type { BoxSettings } from "./settings/layered-settings.ts";
+import type { BoxId, UserId } from "./domain/ids.ts";
 import type { CatchUp } from "./runtime/catch-up.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { ClockWatch } from "./runtime/clock-watch.ts";
-import type { Log } from "./runtime/log.ts";
+import type { Secrets } from "./runtime/crypto/secrets.ts";
+import type { Log } from "./runtime/logs/log.ts";
+import type { RecordSecurityEvent } from "./runtime/logs/security-events.ts";
 import type { Mailer } from "./runtime/mail/outgoing-mail-queue.ts";
 import type { WatchedMailbox } from "./runtime/mail/received/watched-mailbox.ts";
+import type { ProxyWatch } from "./runtime/network/proxy-watch.ts";
 import type { Guard } from "./runtime/outgoing/address-guard.ts";
 import type { HttpClient } from "./runtime/outgoing/http-client.ts";
-import type { ProxyWatch } from "./runtime/proxy-watch.ts";
 import type { Random } from "./runtime/random.ts";
-import type { Secrets } from "./runtime/secrets.ts";
-import type { RecordSecurityEvent } from "./runtime/security-events.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
+import type { BoxSettings } from "./settings/layered-settings.ts";
+import type { SharedSettings } from "./settings/shared-settings.ts";
+import type { OperatorScope } from "./state/queries/query-table.ts";
 
 /**
  * The box's shared services, which a request handler gets with each request in addition to the service of its
@@ -86,8 +86,8 @@ export interface Core {
     | "codeIndex"
     | "hashSecret"
     | "verifySecret"
-    | "seal"
-    | "unseal"
+    | "encrypt"
+    | "decrypt"
     | "newToken"
     | "tokenHash"
   >;
@@ -98,7 +98,7 @@ export interface Core {
   /** Notices reverse proxies that the settings do not name, or that do not name their clients. */
   readonly proxyWatch: ProxyWatch;
   readonly log: Log;
-  /** Records a sign-in, a wrong try, a lock or a refusal of right in the log and in syslog. */
+  /** Records a sign-in, a failed attempt, a lock or a refusal of right in the log and in syslog. */
   readonly recordSecurityEvent: RecordSecurityEvent;
   /** The client for all requests to web servers. */
   readonly http: HttpClient;

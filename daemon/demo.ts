@@ -19,8 +19,8 @@ import { type DemoPrintResult, printOnce, printWithCups } from "./demo/print-onc
 import { heldDocuments, type School, type SchoolPrinter, settingsOf } from "./demo/school.ts";
 import { historyStartOf } from "./demo/school-setup.ts";
 import { fillFeatures } from "./demo/school-today.ts";
-import { startSeeAs } from "./demo/see-as.ts";
 import { startDemoCloud } from "./demo/searchable-scans.ts";
+import { startSeeAs } from "./demo/see-as.ts";
 import { startSinks } from "./demo/sinks.ts";
 import { playWholeHistory } from "./demo/whole-history.ts";
 import { describeWholeSchool } from "./demo/whole-school.ts";

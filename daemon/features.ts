@@ -44,10 +44,10 @@ import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
 import { UploadAdmission } from "./http/upload-admission.ts";
 import type { WebApp } from "./http/web-app.ts";
-import { type ListenAddresses, portsOf } from "./settings/listen-addresses.ts";
 import type { Printing } from "./printing/start.ts";
-import type { Addresses } from "./runtime/addresses.ts";
-import type { BoxLog } from "./runtime/box-log.ts";
+import type { BoxLog } from "./runtime/logs/box-log.ts";
+import type { Addresses } from "./runtime/network/addresses.ts";
+import { type ListenAddresses, portsOf } from "./settings/listen-addresses.ts";
 
 /** One service for each feature whose handlers need more than the shared services in `Core`. */
 export interface Services {

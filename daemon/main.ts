@@ -5,7 +5,7 @@ import { enableCompileCache, flushCompileCache } from "node:module";
 import { join } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import type { Listen } from "../config/index.ts";
+import type { Listen } from "#config/index.ts";
 import type { Box, BoxOptions } from "./box.ts";
 import type { Settings } from "./cli/context.ts";
 import { defined } from "./domain/defined.ts";
@@ -117,7 +117,7 @@ function stopBox(box: Box): Promise<void> {
 
 /** Parses the options of `quoin run`. Returns an error message if they are invalid. */
 async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | string> {
-  const { parseListen, readEnvironment } = await import("../config/index.ts");
+  const { parseListen, readEnvironment } = await import("#config/index.ts");
   const text = { type: "string" } as const;
   try {
     const { values } = parseArgs({
@@ -147,7 +147,7 @@ async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | st
 async function runCommandLine(args: readonly string[]): Promise<number> {
   const [{ runCli }, { default: about }] = await Promise.all([
     import("./cli/index.ts"),
-    import("../package.json", { with: { type: "json" } }),
+    import("#package.json", { with: { type: "json" } }),
   ]);
   return runCli(args, {
     stdin: process.stdin,
@@ -159,7 +159,7 @@ async function runCommandLine(args: readonly string[]): Promise<number> {
     version: about.version,
     nodeVersion: process.version,
     // Imported lazily, because most commands are given their data directory and never need the settings.
-    dataDirectory: async () => (await import("../config/index.ts")).readEnvironment().dataDirectory,
+    dataDirectory: async () => (await import("#config/index.ts")).readEnvironment().dataDirectory,
     settings: loadSettings,
     restore: async (file, data, options) => (await import("./box.ts")).restoreBox(file, data, options),
   });
@@ -171,13 +171,13 @@ async function runCommandLine(args: readonly string[]): Promise<number> {
  */
 async function detectLocale(): Promise<string> {
   const { locale } = Intl.DateTimeFormat().resolvedOptions();
-  return locale === "und" ? (await import("../config/index.ts")).readEnvironment().locale : locale;
+  return locale === "und" ? (await import("#config/index.ts")).readEnvironment().locale : locale;
 }
 
 /** Loads the settings that the box would start with, for `quoin doctor`. */
 async function loadSettings(file: string | undefined, data: string): Promise<Settings> {
   const [{ defaultConfig }, { listDeviceProblems, listDriverNames }, { readSettings }] = await Promise.all([
-    import("../config/index.ts"),
+    import("#config/index.ts"),
     import("./terminals/device-plan.ts"),
     import("./settings/layered-settings.ts"),
   ]);

@@ -1,6 +1,6 @@
 // Runs all devices of a box: opens the configured ones, keeps them open, and reports their input and their
 // conditions.
-import { type CoinLine, surveyCoinLine } from "./payments/cctalk/survey.ts";
+
 import { BlockList } from "node:net";
 import { type CardRules, parseCardNumber } from "./card-number.ts";
 import type { CashReports } from "./cash.ts";
@@ -17,6 +17,7 @@ import type { DeviceCondition, Driver, DriverReports, Timers, Transport } from "
 import type { DropReason } from "./drop-reason.ts";
 import type { Transports } from "./locate.ts";
 import type { PadKey } from "./pad-key.ts";
+import { type CoinLine, surveyCoinLine } from "./payments/cctalk/survey.ts";
 import type { Plan, PlannedDevice } from "./plan.ts";
 import { listDrivers } from "./registry.ts";
 import type { ClosedAddresses } from "./transport/closed-addresses.ts";

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { basename } from "node:path";
 import process from "node:process";
-import { systemClock } from "../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 /** Writes to standard error, because standard output is kept for the path of what was built. */
 export const logProgress = (line: string): void => void process.stderr.write(`quoin: ${line}\n`);

@@ -5,7 +5,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import about from "../package.json" with { type: "json" };
+import about from "#package.json" with { type: "json" };
 import { parseArchitecture } from "./architectures.ts";
 import { digestOf, endFailuresWithSentence, requireBuildTime } from "./build-command.ts";
 import { formatCycloneDx } from "./components/cyclonedx.ts";

@@ -7,7 +7,7 @@ import { chmod, copyFile, cp, lstat, mkdir, readdir, readFile, rm, writeFile } f
 import { basename, dirname, join, relative, sep } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import about from "../package.json" with { type: "json" };
+import about from "#package.json" with { type: "json" };
 import { parseArchitecture } from "./architectures.ts";
 import { digestOf, endFailuresWithSentence, findBuildTime } from "./build-command.ts";
 import { formatCycloneDx } from "./components/cyclonedx.ts";

@@ -31,7 +31,7 @@ const bundledPackages = /^(fastify|pino|ws|yaml|yargs|zod)(\/|$)/;
 const isExternal = (id: string, importer = ""): boolean =>
   id !== "node:http" &&
   (id.startsWith("node:") ||
-    !(/^[./]/.test(id) || importer.includes("node_modules") || bundledPackages.test(id)));
+    !(/^[./#]/.test(id) || importer.includes("node_modules") || bundledPackages.test(id)));
 
 /**
  * Bundles `entry`, the daemon's main file inside `root`, into `main.js` and its chunks in `folder`, and

@@ -12,7 +12,7 @@ const built = join(root, "built");
 await rm(built, { recursive: true, force: true });
 for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd: root }))
   await writeStripped(source);
-for (const file of ["package.json", "cluster/etcd.proto", "daemon/books/verify-archive.py"])
+for (const file of ["package.json", "cluster/etcd/etcd.proto", "daemon/books/verify-archive.py"])
   await copyFile(join(root, file), join(built, file));
 await cp(join(root, "daemon/words/languages"), join(built, "daemon/words/languages"), { recursive: true });
 await bundleProgram(built, "daemon/main.js", join(built, "daemon/joined"));
@@ -35,11 +35,13 @@ async function writeStripped(source: string): Promise<void> {
 
 /**
  * Returns the path with the extension .js instead of .ts. Throws if the .ts file does not exist: every string
- * in the code that ends in .ts must be a path, relative to the file that contains it, of an imported module,
- * a worker thread or a child process.
+ * in the code that ends in .ts must be the path of an imported module, a worker thread or a child process.
  */
 function toJsPath(path: string, source: string): string {
-  if (!existsSync(join(root, dirname(source), `${path}.ts`)))
+  const name = `${path}.ts`;
+  if (
+    !existsSync(name.startsWith("#") ? new URL(import.meta.resolve(name)) : join(root, dirname(source), name))
+  )
     throw new Error(`${source} names ${path}.ts, which is no file of the project`);
   return `${path}.js`;
 }

@@ -2,9 +2,9 @@
 // line says what ran, or what failed first.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { systemClock } from "../daemon/runtime/clock.ts";
-import { prepareBundledBoxes } from "./e2e/bundled-boxes.ts";
-import { shareBrowser, withoutPictures } from "./e2e/shared-browser.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { shareBrowser, withoutPictures } from "./e2e/support/browser/shared-browser.ts";
+import { prepareBundledBoxes } from "./e2e/support/bundled-boxes.ts";
 import { runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
 import { closingLines, type Step } from "./runner/closing.ts";

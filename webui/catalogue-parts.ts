@@ -3,11 +3,11 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
-import { en } from "../daemon/words/en.ts";
 import { catalogueOf } from "../daemon/words/catalogues.ts";
+import { en } from "../daemon/words/en.ts";
 import { languageFileTags } from "../daemon/words/language-files.ts";
 import { allLanguages, type Language, languages } from "../daemon/words/languages.ts";
-import { languageNames } from "./shared/language-names.ts";
+import { languageNames } from "./shared/languages/language-names.ts";
 
 const allKeys = Object.keys(en);
 
@@ -23,9 +23,9 @@ export function catalogueParts(app: string): Plugin {
     load(id) {
       if (id.endsWith("/words/language-files.ts"))
         return `export const languageFileTags = ${JSON.stringify(languageFileTags)};`;
-      if (id.endsWith("/shared/language-names.ts"))
+      if (id.endsWith("/shared/languages/language-names.ts"))
         return `export const languageNames = ${JSON.stringify(languageNames)};`;
-      if (id.endsWith("/shared/catalogue-loaders.ts"))
+      if (id.endsWith("/shared/languages/catalogue-loaders.ts"))
         return `export const catalogueLoaders = { ${(app === "admin" ? languages : allLanguages).map(writeLoaders).join()} };`;
       const [, part, language] = /^words:(first|rest)\/(\w+)$/.exec(id) ?? [];
       if (language === undefined) return null;
@@ -100,8 +100,8 @@ export function findCatalogueKeys(source: string): string[] {
 /**
  * Matches an import or re-export of one of our files, on one line or several, unless it imports only types.
  */
-const staticImport = /^(?:import|export) (?!type\b)(?:[^;"]*\bfrom )?"(\.[^"]+\.tsx?)"/gm;
-const dynamicImport = /\bimport\(\s*"(\.[^"]+\.tsx?)"/g;
+const staticImport = /^(?:import|export) (?!type\b)(?:[^;"]*\bfrom )?"([.#][^"]+\.tsx?)"/gm;
+const dynamicImport = /\bimport\(\s*"([.#][^"]+\.tsx?)"/g;
 
 const findPaths = (source: string, pattern: RegExp): string[] =>
   [...source.matchAll(pattern)].map(([, path = ""]) => path);
@@ -115,6 +115,13 @@ export const findAllImports = (source: string): string[] => [
   ...findPaths(source, dynamicImport),
 ];
 
+/** A path that begins with `#` starts at webui/ if it names one of its folders, and else at daemon/. */
+function resolveImport(file: string, path: string): string {
+  if (!path.startsWith("#")) return join(dirname(file), path);
+  const isOwn = /^#(admin|help|kiosk|portal|shared)\//.test(path);
+  return join(import.meta.dirname, isOwn ? "" : "../daemon", path.slice(1));
+}
+
 /** Reads a source file and all that it imports, recursively, skipping the catalogues themselves. */
 function collectSources(
   file: string,
@@ -125,7 +132,7 @@ function collectSources(
   const source = readFileSync(file, "utf8");
   sources.set(file, source);
   for (const importPath of findImports(source)) {
-    const next = join(dirname(file), importPath);
+    const next = resolveImport(file, importPath);
     if (!/\/words\/(fr|en)\b|catalogues\.ts$/.test(next)) collectSources(next, findImports, sources);
   }
   return sources;

@@ -1,8 +1,8 @@
 // Vite plugin that fills `shared/route-table.ts` from the API's contract. A page thus knows the limits of its
 // routes without loading their schemas.
 import type { Plugin } from "vite";
+import type { Route } from "#http/route.ts";
 import { contract } from "../daemon/contract.ts";
-import type { Route } from "../daemon/http/route.ts";
 import { readAppSources } from "./catalogue-parts.ts";
 import type { FieldLimits, RouteFacts } from "./shared/route-table.ts";
 

@@ -46,9 +46,14 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
     weightsPlugin(),
     bundledPackagesPlugin(page),
   ],
-  // Replace the daemon's translation catalogues with lazily loaded ones, so that a page downloads only the
-  // language in use.
-  resolve: { alias: [{ find: /^\.\/catalogues\.ts$/, replacement: join(webRoot, "shared/catalogues.ts") }] },
+  resolve: {
+    alias: [
+      { find: /^#words\//, replacement: join(webRoot, "../daemon/words/") },
+      // Replace the daemon's translation catalogues with lazily loaded ones, so that a page downloads only the
+      // language in use.
+      { find: /^\.\.?\/catalogues\.ts$/, replacement: join(webRoot, "shared/languages/catalogues.ts") },
+    ],
+  },
   build: {
     outDir: join(webRoot, "dist"),
     emptyOutDir: page === pages[0],

@@ -1,13 +1,13 @@
 // Decrypts the secret of a sign-in service, a source or a webhook, wherever the state keeps it.
-import type { Accounting } from "../accounting.ts";
-import type { SecretOwner } from "../domain/access/secret-owner.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Secrets } from "../runtime/secrets.ts";
-import { isPlaceholder } from "../state/voter-secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { SecretOwner } from "#domain/access/secret-owner.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isPlaceholder } from "#state/access/voter-secrets.ts";
 
 export interface SecretReader {
   readonly accounting: Pick<Accounting, "query">;
-  readonly secrets: Pick<Secrets, "unseal">;
+  readonly secrets: Pick<Secrets, "decrypt">;
 }
 
 /** `stored` is the field of the owner's record. Returns undefined if it is absent, or if only voters have the secret. */
@@ -17,8 +17,8 @@ export function openSecret(
   stored: string | undefined,
 ): string | undefined {
   if (stored === undefined) return undefined;
-  if (!isPlaceholder(stored)) return secrets.unseal(stored);
-  return secrets.unseal(accounting.query({ name: "voter-secret", owner, placeholder: stored }) ?? "");
+  if (!isPlaceholder(stored)) return secrets.decrypt(stored);
+  return secrets.decrypt(accounting.query({ name: "voter-secret", owner, placeholder: stored }) ?? "");
 }
 
 /** Says whether a record has a secret that this box is not given. */

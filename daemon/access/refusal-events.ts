@@ -1,12 +1,12 @@
 // Records refusals of right as security events: those that a request is answered with, and those of commands,
 // which may be one item of a bulk action or something that the box does later for somebody.
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { Actor } from "../domain/access/actor.ts";
-import type { RefusalCode } from "../domain/refusal.ts";
-import type { RecordSecurityEvent, SecurityEvent } from "../runtime/security-events.ts";
-import { refusals } from "../words/refusals.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
+import type { RecordSecurityEvent, SecurityEvent } from "#runtime/logs/security-events.ts";
+import { refusals } from "#words/problems/refusals.ts";
 
-/** Refusals with the status 403 that ask for something more, or that are recorded as a wrong try instead. */
+/** Refusals with the status 403 that ask for something more, or that are recorded as a failed attempt instead. */
 const notOfRight: ReadonlySet<string> = new Set<RefusalCode>([
   "account-info-needed",
   "card-unknown",

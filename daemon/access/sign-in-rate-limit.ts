@@ -1,25 +1,25 @@
 // Limits tries of a secret, recording each wrong one before it is answered. Tries in progress count as wrong,
 // so parallel guesses gain nothing over sequential ones.
-import type { Accounting } from "../accounting.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import type { Accounting } from "#accounting.ts";
 import {
   countOf,
   countOfStranger,
-  listTries,
   type Lock,
-  lockedUntil,
   type LockKind,
+  listAttempts,
+  lockedUntil,
   parseLockSubject,
   type TryCount,
-  withWrongTry,
-} from "../domain/access/sign-in-lockout.ts";
-import { addressGroupOf } from "../runtime/address-group.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
-import type { Secrets } from "../runtime/secrets.ts";
-import type { RecordSecurityEvent, SecurityEvent } from "../runtime/security-events.ts";
+  withFailedAttempt,
+} from "#domain/access/sign-in-lockout.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { RecordSecurityEvent, SecurityEvent } from "#runtime/logs/security-events.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
 
 export interface AttemptParts {
   readonly accounting: Pick<Accounting, "execute" | "query">;
@@ -116,7 +116,7 @@ export class SignInAttempts {
     return undefined;
   }
 
-  /** Resets a user's count after a right try. If the reset fails, the sign-in still succeeds. */
+  /** Resets a user's count after a successful attempt. If the reset fails, the sign-in still succeeds. */
   async forgive({ subject }: TryCount): Promise<void> {
     const { accounting } = this.#parts;
     this.#uncounted.delete(subject);
@@ -157,8 +157,8 @@ export class SignInAttempts {
     const { accounting, clock } = this.#parts;
     const now = clock.now();
     const known = [
-      ...listTries(accounting.query({ name: "lock", subject: count.subject }), count),
-      ...listTries(this.#uncounted.get(count.subject), count),
+      ...listAttempts(accounting.query({ name: "lock", subject: count.subject }), count),
+      ...listAttempts(this.#uncounted.get(count.subject), count),
     ].sort((a, b) => a - b);
     return lockedUntil({ tries: [...known, ...Array.from({ length: more }, () => now)] }, count.limit, now);
   }
@@ -181,7 +181,7 @@ export class SignInAttempts {
     const { subject, limit } = count;
     this.#uncounted.set(
       subject,
-      withWrongTry(this.#uncounted.get(subject), limit, this.#parts.clock.now(), count),
+      withFailedAttempt(this.#uncounted.get(subject), limit, this.#parts.clock.now(), count),
     );
   }
 

@@ -1,7 +1,7 @@
 // Checks a proof that is written on no box: the administrator's recovery code, or a backup's passphrase.
-import type { Accounting } from "../accounting.ts";
-import { normalizeCode } from "../domain/access/recovery-code.ts";
-import type { Secrets } from "../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import { normalizeCode } from "#domain/access/recovery-code.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 
 export interface ProofParts {
   readonly accounting: Pick<Accounting, "query">;

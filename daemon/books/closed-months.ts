@@ -1,7 +1,10 @@
 // Sums the statements of a closed month. A budget's row stands in the first statement whose month ends after the
 // row's date and whose closing comes after the row in the ledger.
-import { assert } from "../domain/bug.ts";
-import { dateAt } from "../domain/calendar.ts";
+import { assert } from "#domain/bug.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountId, revenueAccount, rowId, type UserId } from "#domain/ids.ts";
+import { budgetAccount, budgetOwnerOf } from "#domain/limits/purse.ts";
 import {
   type BudgetStatement,
   type BudgetStatementLine,
@@ -16,10 +19,7 @@ import {
   statementLineKinds,
   sumStatementLines,
   toBudgetListAct,
-} from "../domain/money/closed-month.ts";
-import { defined } from "../domain/defined.ts";
-import { type AccountId, revenueAccount, rowId, type UserId } from "../domain/ids.ts";
-import { budgetAccount, budgetOwnerOf } from "../domain/limits/purse.ts";
+} from "#domain/money/closed-month.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 export interface StoredClosing {

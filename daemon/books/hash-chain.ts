@@ -1,7 +1,7 @@
 // Serialises rows canonically and links them in a hash chain, so that every box's ledger dump is
 // byte-identical.
 import { hash } from "node:crypto";
-import { isSalted, type KeptRow, toHashedForm } from "./personal-fields.ts";
+import { isSalted, type KeptRow, toHashedForm } from "./personal-data/personal-fields.ts";
 
 /**
  * JSON with keys sorted at every depth, no whitespace and no undefined values, so that a row gives the same
@@ -46,7 +46,7 @@ export interface StoredRow {
   readonly seq: number;
   readonly id: string;
   readonly hash: Uint8Array;
-  /** The row's text as stored on disk, with its title encrypted (see `daemon/books/sealed-rows.ts`). */
+  /** The row's text as stored on disk, with its title encrypted (see `daemon/books/personal-data/encrypted-rows.ts`). */
   readonly json: string;
 }
 

@@ -1,17 +1,7 @@
 // Opens the ledger, the permanent record of jobs, money movements and other events. Only the `Keeper` class
 // writes to it.
-import type {
-  AccountId,
-  BoxId,
-  CommandId,
-  JobId,
-  PaymentId,
-  RowId,
-  TillName,
-  UserId,
-} from "../domain/ids.ts";
-import type { JobRow, MoneyRow, Row, TillRow } from "../domain/money/ledger.ts";
-import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./entry-search.ts";
+import type { AccountId, BoxId, CommandId, JobId, PaymentId, RowId, TillName, UserId } from "#domain/ids.ts";
+import type { JobRow, MoneyRow, Row, TillRow } from "#domain/money/ledger.ts";
 import { BooksFile, type OpenOptions } from "./ledger-database.ts";
 import {
   type PauseBetweenSlices,
@@ -21,9 +11,7 @@ import {
   verifyLedger,
   verifyLedgerInSlices,
 } from "./ledger-verification.ts";
-import { countPayments, listPaymentIds, type PaymentIdQuery } from "./payments.ts";
-import type { Takings } from "./period-totals.ts";
-import { hasPrintedSince } from "./person-rows.ts";
+import { hasPrintedSince } from "./personal-data/person-rows.ts";
 import {
   type AccountSum,
   type ArchiveRow,
@@ -36,14 +24,18 @@ import {
   findLastActivityTime,
   hasMoney,
   iterateArchiveRows,
-  listRowIds,
   iterateStoredRows,
   listJobCharges,
+  listRowIds,
   readChainHash,
   readStatement,
   type StatementOptions,
   sumBalances,
 } from "./queries.ts";
+import type { Takings } from "./reports/period-totals.ts";
+import { type NumberedRow, readRowsToReview } from "./reviews/review.ts";
+import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./searches/entry-search.ts";
+import { countPayments, listPaymentIds, type PaymentIdQuery } from "./searches/payments.ts";
 import {
   createTillHeldReader,
   listRecentDifferenceRows,
@@ -51,10 +43,9 @@ import {
   listTillRows,
   type TillDifference,
   type TillRowsQuery,
-} from "./till-rows.ts";
-import { type NumberedRow, readRowsToReview } from "./review.ts";
-import type { TimelineQuery, TimelineRow } from "./timeline.ts";
-import { findJobByWatermark } from "./watermarks.ts";
+} from "./searches/till-rows.ts";
+import type { TimelineQuery, TimelineRow } from "./searches/timeline.ts";
+import { findJobByWatermark } from "./searches/watermarks.ts";
 
 export { Keeper, type Outbox } from "./ledger-writer.ts";
 export {
@@ -64,11 +55,11 @@ export {
   type Spellings,
   splitNameParts,
   type TextKind,
-} from "./erased-people.ts";
-export { findFieldsDueForDeletion, withoutDueData } from "./personal-data-expiry.ts";
-export { anonymizeActionId } from "./personal-fields.ts";
+} from "./personal-data/erased-people.ts";
+export { findFieldsDueForDeletion, withoutDueData } from "./personal-data/personal-data-expiry.ts";
+export { anonymizeActionId } from "./personal-data/personal-fields.ts";
 export { LedgerReader, type LedgerSearches } from "./reading.ts";
-export { BookReview } from "./review.ts";
+export { BookReview } from "./reviews/review.ts";
 export { Verifier } from "./verification-timer.ts";
 export { sortInAccountOrder } from "./waiting-rows.ts";
 export type {

@@ -1,18 +1,18 @@
 // Reads the bookkeeper's entries from the ledger. A row stands in the same closed month as in the budgets'
 // statements. Remainders, debts and numbers depend on all earlier months, so these are read too.
-import { dateAt } from "../domain/calendar.ts";
-import { defined } from "../domain/defined.ts";
-import { rowId } from "../domain/ids.ts";
-import { budgetAccount } from "../domain/limits/purse.ts";
-import { type AccountRole, type BookkeepingSettings, toBookkeepingAct } from "../domain/money/bookkeeping.ts";
-import { type ClosedBudget, formatClosingNumber, previousMonth } from "../domain/money/closed-month.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { rowId } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import { type AccountRole, type BookkeepingSettings, toBookkeepingAct } from "#domain/money/bookkeeping.ts";
+import { type ClosedBudget, formatClosingNumber, previousMonth } from "#domain/money/closed-month.ts";
 import {
   EntryBuilder,
   type EntryLine,
   type JournalMonth,
   type JournalYear,
-} from "../domain/money/journal-entries.ts";
-import type { PostedRow } from "../domain/money/postings.ts";
+} from "#domain/money/journal-entries.ts";
+import type { PostedRow } from "#domain/money/postings.ts";
 import { findClosing, type StoredClosing } from "./closed-months.ts";
 import type { BooksFile } from "./ledger-database.ts";
 

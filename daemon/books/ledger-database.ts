@@ -2,14 +2,15 @@
 // removed.
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
-import { assert } from "../domain/bug.ts";
-import { budgetOwnerOf } from "../domain/limits/purse.ts";
-import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "../domain/money/ledger.ts";
-import { foldForSearch } from "../domain/search-text.ts";
-import { Fault } from "../runtime/faults.ts";
-import { TitleSeal } from "../runtime/title-seal.ts";
+import { assert } from "#domain/bug.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
+import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "#domain/money/ledger.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
+import { Fault } from "#runtime/faults.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
-import { restoreHidden, withoutWithheld } from "./hidden-fields.ts";
+import { decryptRowTitle, parseEncryptedRow, serializeEncryptedRow } from "./personal-data/encrypted-rows.ts";
+import { restoreHidden, withoutWithheld } from "./personal-data/hidden-fields.ts";
 import {
   addDerivedSalt,
   hasReservedFields,
@@ -19,7 +20,8 @@ import {
   toComparableRows,
   toHashedForm,
   withoutPersonalFields,
-} from "./personal-fields.ts";
+} from "./personal-data/personal-fields.ts";
+import { copyLegsToJobSql } from "./reports/charge-sums.ts";
 import {
   addFoldedFunction,
   beginAlertSql,
@@ -28,8 +30,6 @@ import {
   prepareReports,
   prepareSchema,
 } from "./schema.ts";
-import { parseSealedRow, serializeSealedRow, unsealRowTitle } from "./sealed-rows.ts";
-import { copyLegsToJobSql } from "./charge-sums.ts";
 
 /**
  * The store revision up to which new ledger rows have been copied from the store's outbox into the ledger
@@ -52,7 +52,7 @@ export class BooksFile {
   readonly database: DatabaseSync;
   readonly #file: string;
   /** Encrypts and decrypts job titles with the key of the data directory that holds this file. */
-  readonly #titles: TitleSeal;
+  readonly #titles: TitleCipher;
   /**
    * Selects the ledger rows that one action wrote, by the prefix of their ids. Prepared once because it runs
    * for every command.
@@ -77,7 +77,7 @@ export class BooksFile {
   /** Throws the Fault data-damaged, with a readable message, if the file is damaged. */
   constructor(file: string, options: OpenOptions = {}) {
     this.#file = file;
-    this.#titles = new TitleSeal(dirname(file));
+    this.#titles = new TitleCipher(dirname(file));
     const readOnly = options.readOnly ?? false;
     this.database = this.guard(() => new DatabaseSync(file, { readOnly }));
     try {
@@ -129,12 +129,12 @@ export class BooksFile {
 
   /** Parses a stored row's JSON and decrypts its title. Its hidden fields are empty. */
   row(json: unknown): KeptRow {
-    return withoutWithheld(parseSealedRow(String(json), this.#titles));
+    return withoutWithheld(parseEncryptedRow(String(json), this.#titles));
   }
 
   /** Like {@link row}, with the values of hidden fields. Only for checking or copying the hash chain. */
   wholeRow(json: unknown): KeptRow {
-    return restoreHidden(parseSealedRow(String(json), this.#titles), this.#titles);
+    return restoreHidden(parseEncryptedRow(String(json), this.#titles), this.#titles);
   }
 
   /**
@@ -145,7 +145,7 @@ export class BooksFile {
     const searchedText = foldForSearch(text);
     const missingWords = words.split(" ").filter((word) => !searchedText.includes(word));
     if (missingWords.length === 0 || typeof sealed !== "string") return missingWords.length === 0;
-    const title = foldForSearch(unsealRowTitle(sealed, this.#titles));
+    const title = foldForSearch(decryptRowTitle(sealed, this.#titles));
     return missingWords.every((word) => title.includes(word));
   }
 
@@ -230,7 +230,7 @@ export class BooksFile {
     const changes = found.flatMap(({ seq, json }) => {
       const row = this.wholeRow(json);
       const after = row.sealed === undefined ? clean(row, Number(seq)) : row;
-      return after === row ? [] : [{ seq: Number(seq), json: serializeSealedRow(after, this.#titles) }];
+      return after === row ? [] : [{ seq: Number(seq), json: serializeEncryptedRow(after, this.#titles) }];
     });
     if (changes.length === 0) return 0;
     this.guard(() => this.database.exec("BEGIN IMMEDIATE"));
@@ -294,7 +294,7 @@ export class BooksFile {
       row.at,
       row.kind,
       reservation ?? null,
-      serializeSealedRow(row, this.#titles),
+      serializeEncryptedRow(row, this.#titles),
     );
     if (changes === 0) {
       if (!this.holds(row))

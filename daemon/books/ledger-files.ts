@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { Fault, isLastingDamage } from "../runtime/faults.ts";
-import { ignoreMissing, makeDirectory } from "../runtime/files.ts";
+import { Fault, isLastingDamage } from "#runtime/faults.ts";
+import { ignoreMissing, makeDirectory } from "#runtime/files.ts";
 import { type Books, openBooks } from "./index.ts";
 import { NewerLedger } from "./schema.ts";
 

@@ -1,6 +1,6 @@
 // Reads the ledger for handlers. Searches through many rows run in worker threads.
 
-import type { Accounting } from "../accounting.ts";
+import type { Accounting } from "#accounting.ts";
 import {
   type CommandId,
   chargeApprovalId,
@@ -9,9 +9,8 @@ import {
   type RowId,
   refundCommandId,
   vatCorrectionCommandId,
-} from "../domain/ids.ts";
-import { listVat, paymentRateAt, type Vat } from "../domain/money/vat.ts";
-import type { PricesAndOrders } from "./charge-review.ts";
+} from "#domain/ids.ts";
+import { listVat, paymentRateAt, type Vat } from "#domain/money/vat.ts";
 import {
   BookReview,
   type Books,
@@ -20,6 +19,7 @@ import {
   type LedgerReader as ThreadedReader,
   type Verifier,
 } from "./index.ts";
+import type { PricesAndOrders } from "./reviews/charge-review.ts";
 
 /** Read access to the ledger. Searches through many rows run in a worker thread. */
 export interface LedgerReader

@@ -1,7 +1,7 @@
 // Verifies the ledger: no row changed or missing, every row balanced, every account adding up. Reports the
 // first problem found.
 import type { StatementSync } from "node:sqlite";
-import type { AccountId } from "../domain/ids.ts";
+import type { AccountId } from "#domain/ids.ts";
 import {
   type Currency,
   findUnbalancedCurrency,
@@ -9,12 +9,12 @@ import {
   type MoneyRow,
   type Row,
   type TillRow,
-} from "../domain/money/ledger.ts";
+} from "#domain/money/ledger.ts";
+import { isLastingDamage } from "#runtime/faults.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
 import type { BooksFile } from "./ledger-database.ts";
-import { hasReservedFields, isSalted, type KeptRow } from "./personal-fields.ts";
+import { hasReservedFields, isSalted, type KeptRow } from "./personal-data/personal-fields.ts";
 import { type AccountSum, iterateStoredRows } from "./queries.ts";
-import { isLastingDamage } from "../runtime/faults.ts";
 
 export type Verification =
   | { readonly ok: true; readonly rows: number }

@@ -1,11 +1,11 @@
 // Copies new ledger rows into the ledger file from the outbox, the part of the store where commands first
 // write them. The rows are removed from the outbox only once the ledger has them on disk.
 
-import { errorMessage } from "../domain/error-message.ts";
-import type { Row } from "../domain/money/ledger.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { isFault, isLastingDamage } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault, isLastingDamage } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 /**

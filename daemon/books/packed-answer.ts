@@ -1,7 +1,7 @@
 // Passes the long lists of an answer from the reading thread in parts. Receiving 50,000 lines as one message
 // would hold up the main thread.
 import { deserialize, serialize } from "node:v8";
-import type { LongWork } from "../domain/long-work.ts";
+import type { LongWork } from "#domain/long-work.ts";
 
 const rowsPerPart = 500;
 

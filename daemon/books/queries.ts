@@ -2,24 +2,24 @@
 import {
   type AccountId,
   type BoxId,
-  chargeApprovalId,
   type CommandId,
+  chargeApprovalId,
   isReversalIdPrefix,
   type JobId,
   type PrinterName,
+  type ReservationId,
+  type RowId,
   receiptCorrectionCommandId,
   refundCommandId,
-  type ReservationId,
   rowId,
-  type RowId,
-  userAccount,
   type UserId,
-} from "../domain/ids.ts";
-import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "../domain/money/ledger.ts";
-import type { JobFacts } from "../domain/reports/report.ts";
-import { type SavingFilter, savingCauses } from "../domain/reports/saving.ts";
-import { splitSearchWords } from "../domain/search-text.ts";
-import { sumBy } from "../domain/sum.ts";
+  userAccount,
+} from "#domain/ids.ts";
+import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "#domain/money/ledger.ts";
+import type { JobFacts } from "#domain/reports/report.ts";
+import { type SavingFilter, savingCauses } from "#domain/reports/saving.ts";
+import { splitSearchWords } from "#domain/search-text.ts";
+import { sumBy } from "#domain/sum.ts";
 import {
   formatDumpLine,
   initialChainHash,
@@ -28,11 +28,11 @@ import {
   toHashedText,
 } from "./hash-chain.ts";
 import type { BooksFile } from "./ledger-database.ts";
-import { getFieldProof, listStoredActionIds } from "./personal-fields.ts";
+import { getFieldProof, listStoredActionIds } from "./personal-data/personal-fields.ts";
+import { buildPagesSql, isOnAccountSql, sumCharges } from "./reports/charge-sums.ts";
 import { isOrderChargeSql } from "./schema.ts";
-import { jobEndConditions } from "./timeline.ts";
-import { findSearchedWatermark } from "./watermarks.ts";
-import { buildPagesSql, isOnAccountSql, sumCharges } from "./charge-sums.ts";
+import { jobEndConditions } from "./searches/timeline.ts";
+import { findSearchedWatermark } from "./searches/watermarks.ts";
 
 export interface StatementOptions {
   /** Start of the period in ms since 1970. `from` and `to` are both inclusive. */

@@ -1,6 +1,6 @@
 // Worker thread for `daemon/books/reading.ts`. It runs queries one at a time on a read-only connection to the
 // ledger file.
-import { readBudgetUse } from "./budget-use.ts";
+
 import { dirname, join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import type {
@@ -10,21 +10,20 @@ import type {
   ReportResult,
   SumsQuery,
   TransactionsQuery,
-} from "../domain/reports/report.ts";
-import { isFault } from "../runtime/faults.ts";
-import { listAlerts, sumDeviceAlerts } from "./alerts.ts";
-import { findChanges } from "./change-search.ts";
+} from "#domain/reports/report.ts";
+import { isFault } from "#runtime/faults.ts";
 import { readClosedMonth } from "./closed-months.ts";
-import { computePeriodSums, listBudgetLines } from "./cost-queries.ts";
 import { readJournalYear } from "./journal-year.ts";
 import { BooksFile } from "./ledger-database.ts";
-import { listMeterReadings, sumMeterPeriods } from "./meter-readings.ts";
-import { sumPayments } from "./payment-sums.ts";
-import { listPrintedPaper, sumTakings } from "./period-totals.ts";
-import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
+import { type PackedAnswer, packAnswer } from "./packed-answer.ts";
+import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./personal-data/person-rows.ts";
 import { findArchiveSpan, findEndedJobs, sumUserUsage } from "./queries.ts";
-import { listReceiptRows } from "./till-rows.ts";
-import { ReportSumsFile } from "./report-cache.ts";
+import { readBudgetUse } from "./reports/budget-use.ts";
+import { computePeriodSums, listBudgetLines } from "./reports/cost-queries.ts";
+import { listMeterReadings, sumMeterPeriods } from "./reports/meter-readings.ts";
+import { sumPayments } from "./reports/payment-sums.ts";
+import { listPrintedPaper, sumTakings } from "./reports/period-totals.ts";
+import { ReportSumsFile } from "./reports/report-cache.ts";
 import {
   computeReport,
   computeTransactionsReport,
@@ -32,11 +31,13 @@ import {
   sumLateJobs,
   sumLateTransactions,
   toRowRange,
-} from "./report-queries.ts";
-import { runRuleTrial } from "./rule-trial.ts";
-import { readTimeline } from "./timeline.ts";
-import { type PackedAnswer, packAnswer } from "./packed-answer.ts";
-import { listSuspendedRows } from "./suspense.ts";
+} from "./reports/report-queries.ts";
+import { runRuleTrial } from "./reports/rule-trial.ts";
+import { listAlerts, sumDeviceAlerts } from "./searches/alerts.ts";
+import { findChanges } from "./searches/change-search.ts";
+import { listSuspendedRows } from "./searches/suspense.ts";
+import { listReceiptRows } from "./searches/till-rows.ts";
+import { readTimeline } from "./searches/timeline.ts";
 
 const report = (books: BooksFile, query: SumsQuery): ReportResult =>
   readCachedSums((cache) => cache.report(query)) ?? computeReport(books, query);

@@ -1,12 +1,12 @@
 // Runs large ledger queries in a worker thread, because a search through years of jobs takes seconds and
 // would delay card releases. The thread uses about 20 MB and exits when idle.
 import { Worker } from "node:worker_threads";
-import type { FaultCode } from "../domain/fault-code.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
-import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
-import { finishInTurns } from "../runtime/event-loop.ts";
+import type { FaultCode } from "#domain/fault-code.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { Fault } from "#runtime/faults.ts";
 import { unpackAnswer } from "./packed-answer.ts";
+import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
 
 type QueryArguments<Name extends keyof LedgerQueries> = LedgerQueries[Name] extends (
   books: never,

@@ -1,8 +1,8 @@
 // The ledger's SQLite schema. Each ledger row is stored once as JSON. Its legs (the amounts posted to each
 // account) are repeated in a separate table, for sums and account statements.
 import type { DatabaseSync } from "node:sqlite";
-import { foldForSearch } from "../domain/search-text.ts";
-import { Fault } from "../runtime/faults.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { Fault } from "#runtime/faults.ts";
 
 /** The file may be sound, so it is never set aside. */
 export class NewerLedger extends Fault {}

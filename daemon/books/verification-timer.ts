@@ -1,14 +1,14 @@
 // Verifies the ledger against the accounts, on a schedule and on request, and keeps the last result for
 // administrators. Concurrent requests share one run.
-import type { Clock } from "../runtime/clock.ts";
-import { yieldToEventLoop } from "../runtime/event-loop.ts";
-import { isFault } from "../runtime/faults.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Verification } from "./ledger-verification.ts";
 import {
   type ComparedAccounting,
   type VerifiableBooks,
   verifyLedgerAgainstAccounts,
-} from "./balance-check.ts";
-import type { Verification } from "./ledger-verification.ts";
+} from "./reviews/balance-check.ts";
 
 /** A verification result and when it was reached. */
 export type Verdict = { readonly at: number } & Verification;

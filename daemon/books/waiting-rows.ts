@@ -1,8 +1,8 @@
 // When a store is copied, restores the order of the ledger rows that still wait in it to be written to the
 // ledger file. They are normally ordered by store revision, but the copy has new revision numbers.
-import type { AccountId } from "../domain/ids.ts";
-import { isMoneyRow, type Row } from "../domain/money/ledger.ts";
-import type { OutboxRow } from "../state/keys.ts";
+import type { AccountId } from "#domain/ids.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import type { OutboxRow } from "#state/storage/keys.ts";
 
 /**
  * Sorts ledger rows by time, but keeps the rows of each account in the order of their sequence numbers. The

@@ -2,12 +2,12 @@
 // longer recognise its own jobs and reservations.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { BoxId } from "../domain/ids.ts";
-import { isPosted, type Row } from "../domain/money/ledger.ts";
-import { Fault } from "../runtime/faults.ts";
-import { ignoreMissing, replaceFile } from "../runtime/files.ts";
-import { featureLevelOf, ownFeatureLevel } from "../state/feature-levels.ts";
-import type { Meta } from "../state/keys.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isPosted, type Row } from "#domain/money/ledger.ts";
+import { Fault } from "#runtime/faults.ts";
+import { ignoreMissing, replaceFile } from "#runtime/files.ts";
+import { featureLevelOf, ownFeatureLevel } from "#state/feature-levels.ts";
+import type { Meta } from "#state/storage/keys.ts";
 
 interface IdentityParts {
   readonly data: string;

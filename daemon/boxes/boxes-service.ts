@@ -1,24 +1,23 @@
 // Cluster administration: list the boxes, found a cluster, admit, promote, leave, remove. Each operation is
 // validated before anything changes; a change of this box's own role takes effect at its next start.
-import type { Accounting } from "../accounting.ts";
-
-import { findNamedBox } from "../domain/boxes/box-names.ts";
-import type { BoxRecord, BoxRole } from "../domain/boxes/box.ts";
-import { refuseNeededVoter } from "../domain/boxes/fault-tolerance.ts";
-import { joinTokenMs } from "../domain/boxes/join-token.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { declareDead } from "../offline/index.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import { searchBoxes } from "./box-search.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import { refuseNeededVoter } from "#domain/boxes/fault-tolerance.ts";
+import { joinTokenMs } from "#domain/boxes/join-token.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { declareDead } from "#offline/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { Cluster } from "./cluster.ts";
 import { createClusterReports } from "./cluster-reports.ts";
 import type { Engine } from "./engine.ts";
-import { createInvitations } from "./invitations.ts";
-import type { JoinTokens } from "./join-token-timers.ts";
-import type { MembershipChanges } from "./membership-changes.ts";
-import { sumHeldCredit } from "./removed-boxes.ts";
+import { searchBoxes } from "./finding/box-search.ts";
+import { createInvitations } from "./membership/invitations.ts";
+import type { JoinTokens } from "./membership/join-token-timers.ts";
+import type { MembershipChanges } from "./membership/membership-changes.ts";
+import { sumHeldCredit } from "./membership/removed-boxes.ts";
 
 export interface BoxesServiceParts {
   readonly box: BoxId;

@@ -1,7 +1,7 @@
 // Holds back the start of a box that has missed erasures until its copy of the state has them, so that no
 // card, password or name of an erased user works or shows at it.
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { Engine } from "./engine.ts";
 
 /** The start fails if the box follows no voter for this long. */

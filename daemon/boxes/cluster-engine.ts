@@ -14,26 +14,26 @@ import {
   type RunningVoter,
   startVoter,
   storeFeed,
-} from "../../cluster/index.ts";
-import type { Config } from "../../config/index.ts";
-import type { BoxRecord } from "../domain/boxes/box.ts";
-import { defined } from "../domain/defined.ts";
-import { sumBy } from "../domain/sum.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
-import { keys, type Meta } from "../state/keys.ts";
-import { type AddressBook, openAddressBook } from "./address-book.ts";
-import { startBoxFinder } from "./box-finder-start.ts";
-import { type KnownBox, type StoredRole, toKnownBox } from "./box-role.ts";
+} from "#cluster/index.ts";
+import type { Config } from "#config/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import { startCommandRouting } from "./command-routing.ts";
 import type { ClusterAccess, Engine, Link } from "./engine.ts";
-import { buildEtcdMember } from "./etcd-member.ts";
+import { type AddressBook, openAddressBook } from "./finding/address-book.ts";
+import { startBoxFinder } from "./finding/box-finder-start.ts";
+import { OwnAddress } from "./finding/own-address.ts";
 import { type Health, Neighbours } from "./health-polling.ts";
-import { OwnAddress } from "./own-address.ts";
-import { RefusedBoxes } from "./refused-boxes.ts";
-import type { Standing } from "./standing.ts";
+import { type KnownBox, type StoredRole, toKnownBox } from "./membership/box-role.ts";
+import { RefusedBoxes } from "./membership/refused-boxes.ts";
+import type { Standing } from "./returning/standing.ts";
+import { buildEtcdMember } from "./voters/etcd-member.ts";
 
 export interface ClusteredParts {
   readonly data: string;

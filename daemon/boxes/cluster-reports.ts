@@ -1,18 +1,19 @@
 // Builds the cluster service's read-only answers: the list of all boxes, and the facts behind findings.
-import type { StoreSize } from "../../cluster/index.ts";
-import type { Accounting } from "../accounting.ts";
-import type { BoxRecord } from "../domain/boxes/box.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
-import type { Clock } from "../runtime/clock.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { StoreSize } from "#cluster/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { judgeFaultTolerance } from "#domain/boxes/fault-tolerance.ts";
+import type { ShutOutReason } from "#domain/boxes/offline-status.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Cluster, ClusterContact } from "./cluster.ts";
 import { buildClusterView } from "./cluster-status-view.ts";
 import type { Engine } from "./engine.ts";
-import { sumHeldCredit } from "./removed-boxes.ts";
-import { findOtherShutOut, findOwnShutOut } from "./shut-out.ts";
-import { judgeFaultTolerance } from "../domain/boxes/fault-tolerance.ts";
-import { defined } from "../domain/defined.ts";
 import { isClockOff } from "./health-polling.ts";
+import { sumHeldCredit } from "./membership/removed-boxes.ts";
+import { findOtherShutOut, findOwnShutOut } from "./returning/shut-out.ts";
 
 interface Parts {
   readonly box: BoxId;

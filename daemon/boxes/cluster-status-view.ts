@@ -1,15 +1,15 @@
 // Builds the administrators' view of the cluster, with a sentence on the links of each box. Whether everything
 // works is not said here: that follows from the findings.
 
-import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/boxes/box.ts";
-import type { ClusterBoxView, ClusterView } from "../domain/boxes/cluster-view.ts";
-import { defined } from "../domain/defined.ts";
-import type { Halt, ShutOutReason } from "../domain/boxes/offline-status.ts";
-import { sumBy } from "../domain/sum.ts";
-import { formatDate, formatDuration } from "../words/format.ts";
-import { fill, type Language, say } from "../words/index.ts";
+import { type BoxRecord, type BoxRole, getUpgradeStatus } from "#domain/boxes/box.ts";
+import type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
+import type { Halt, ShutOutReason } from "#domain/boxes/offline-status.ts";
+import { defined } from "#domain/defined.ts";
+import { sumBy } from "#domain/sum.ts";
+import { formatDate, formatDuration } from "#words/format.ts";
+import { fill, type Language, say } from "#words/index.ts";
 import { isClockOff, type NeighbourStatus } from "./health-polling.ts";
-import type { HeldCredit } from "./removed-boxes.ts";
+import type { HeldCredit } from "./membership/removed-boxes.ts";
 
 /** The inputs from which the administrators' view of the cluster is built. */
 export interface ClusterViewParts {

@@ -1,14 +1,14 @@
 // The interface through which features see and change the cluster. `boxes-service.ts` implements it.
-import type { Theft } from "../domain/access/secret-owner.ts";
-import type { InvitedBox } from "../domain/boxes/join-token.ts";
-import type { BoxRecord } from "../domain/boxes/box.ts";
-import type { ClusterView } from "../domain/boxes/cluster-view.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Halt, ShutOutReason } from "../domain/boxes/offline-status.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { Language } from "../words/index.ts";
-import type { FaultTolerance } from "../domain/boxes/fault-tolerance.ts";
-import type { SoughtBox } from "./box-search.ts";
+import type { Theft } from "#domain/access/secret-owner.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import type { ClusterView } from "#domain/boxes/cluster-view.ts";
+import type { FaultTolerance } from "#domain/boxes/fault-tolerance.ts";
+import type { InvitedBox } from "#domain/boxes/join-token.ts";
+import type { Halt, ShutOutReason } from "#domain/boxes/offline-status.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
+import type { SoughtBox } from "./finding/box-search.ts";
 
 /** What this box has last seen of its links to the others. Boxes are named by their ids. */
 export interface ClusterContact extends FaultTolerance {

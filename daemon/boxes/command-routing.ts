@@ -12,14 +12,14 @@ import {
   type RunningVoter,
   StoreUnavailable,
   serveCommands,
-} from "../../cluster/index.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type RefusalCode, isStoreLimitRefusal } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import { tokenHash } from "../runtime/secrets.ts";
-import { type Command, isIdempotent, type Outcome } from "../state/commands.ts";
-import type { Stamp } from "../state/transaction-view.ts";
+} from "#cluster/index.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, isStoreLimitRefusal, type RefusalCode } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { tokenHash } from "#runtime/crypto/secrets.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type Command, isIdempotent, type Outcome } from "#state/commands.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
 import type { DecisionParts, Propose } from "./engine.ts";
 
 interface Parts {

@@ -1,46 +1,46 @@
 // Opens this box's state, standalone or clustered, and then the services for other boxes and administrators.
 import { join } from "node:path";
-import { findEtcd, openProjectionFile, restoreEngine, type SigningTools } from "../../cluster/index.ts";
-import { type Config, readEnvironment } from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { type Clock, dateOf } from "../runtime/clock.ts";
-import { isFault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import type { Random } from "../runtime/random.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
-import type { BoxSettings } from "../settings/layered-settings.ts";
-import { type StoredRole, writeRole } from "./box-role.ts";
+import type { Accounting } from "#accounting.ts";
+import { findEtcd, openProjectionFile, restoreEngine, type SigningTools } from "#cluster/index.ts";
+import { type Config, readEnvironment } from "#config/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { type Clock, dateOf } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { Random } from "#runtime/random.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
 import { createBoxesService } from "./boxes-service.ts";
 import type { Cluster } from "./cluster.ts";
 import { openClusterEngine } from "./cluster-engine.ts";
 import { type Decide, type Engine, openStandaloneEngine } from "./engine.ts";
 import { createFeatureLevelCheck, shutDownWhenOutdated } from "./feature-upgrade.ts";
-import { startLocalVoter } from "./first-voter.ts";
+import { readCa, readIdentity } from "./keys/identity-files.ts";
+import { signOwnCertificate } from "./keys/own-signing.ts";
+import { listFormerLedger } from "./ledger/lost-rows.ts";
+import { type StoredRole, writeRole } from "./membership/box-role.ts";
 import {
   callFormerMembers,
   type FormerMemberParts,
   noteFormerMembers,
   serveTakeovers,
-} from "./former-members.ts";
-import { readCa, readIdentity } from "./identity-files.ts";
-import { createJoinTokenExpiry } from "./join-token-timers.ts";
-import { listFormerLedger } from "./lost-rows.ts";
+} from "./membership/former-members.ts";
+import { createJoinTokenExpiry } from "./membership/join-token-timers.ts";
 import {
   createMembershipChanges,
   type MembershipChanges,
   type MembershipChangesParts,
-} from "./membership-changes.ts";
-import { startMembershipUpkeep } from "./membership-upkeep.ts";
-import { signOwnCertificate } from "./own-signing.ts";
-import { serveReturns } from "./return-service.ts";
-import { completeTransition, type VoterStore } from "./role-transition.ts";
-import { Standing } from "./standing.ts";
-import { joinDurably, resumeJoin } from "./unfinished-join.ts";
-import { startVoterDuties } from "./voter-duties.ts";
-import { serveRoleChange, serveVoterRoutes } from "./voter-service.ts";
+} from "./membership/membership-changes.ts";
+import { startMembershipUpkeep } from "./membership/membership-upkeep.ts";
+import { completeTransition, type VoterStore } from "./membership/role-transition.ts";
+import { joinDurably, resumeJoin } from "./membership/unfinished-join.ts";
+import { serveReturns } from "./returning/return-service.ts";
+import { Standing } from "./returning/standing.ts";
+import { startLocalVoter } from "./voters/first-voter.ts";
+import { startVoterDuties } from "./voters/voter-duties.ts";
+import { serveRoleChange, serveVoterRoutes } from "./voters/voter-service.ts";
 
 interface Parts {
   readonly data: string;

@@ -16,20 +16,20 @@ import {
   type RunningVoter,
   type StateStore,
   type StoreStatus,
-} from "../../cluster/index.ts";
-import type { BoxRole } from "../domain/boxes/box.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Halt } from "../domain/boxes/offline-status.ts";
-import { makeDirectory } from "../runtime/files.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
-import type { Command, Outcome } from "../state/commands.ts";
-import type { Stamp } from "../state/transaction-view.ts";
-import type { BoxFinder } from "./box-finder.ts";
-import type { StoredRole } from "./box-role.ts";
+} from "#cluster/index.ts";
+import type { BoxRole } from "#domain/boxes/box.ts";
+import type { Halt } from "#domain/boxes/offline-status.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { makeDirectory } from "#runtime/files.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
+import type { BoxFinder } from "./finding/box-finder.ts";
+import type { OwnAddress } from "./finding/own-address.ts";
 import type { Neighbours } from "./health-polling.ts";
-import type { OwnAddress } from "./own-address.ts";
-import type { RefusedBoxes } from "./refused-boxes.ts";
-import type { Standing } from "./standing.ts";
+import type { StoredRole } from "./membership/box-role.ts";
+import type { RefusedBoxes } from "./membership/refused-boxes.ts";
+import type { Standing } from "./returning/standing.ts";
 
 export type { RaftProgress };
 

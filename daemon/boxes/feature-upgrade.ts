@@ -1,15 +1,16 @@
 // Completes a rolling upgrade. Some minutes after the last box is upgraded, it raises the cluster's feature
 // level, which switches on the new version's features. Until then, boxes can still be rolled back to the old
 // version.
-import type { FollowedProjection } from "../../cluster/index.ts";
-import type { Accounting } from "../accounting.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { FollowedProjection } from "#cluster/index.ts";
+import { getUpgradeStatus } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { keys } from "#state/storage/keys.ts";
 import { checkStoreLevel } from "./box-id.ts";
-import { getUpgradeStatus } from "../domain/boxes/box.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import { keys } from "../state/keys.ts";
 
 /**
  * Delay between the upgrade of the last box and switching on the new features. Meanwhile the administrator

@@ -1,10 +1,10 @@
 // Polls the other boxes' health every few seconds and caches it, so that reading it never waits.
-import { RequestRejected, type StoreSize } from "../../cluster/index.ts";
-import { doClocksDiffer } from "../domain/boxes/clock-trust.ts";
-import type { Halt } from "../domain/boxes/offline-status.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import type { VoterLinks } from "../domain/boxes/fault-tolerance.ts";
+import { RequestRejected, type StoreSize } from "#cluster/index.ts";
+import { doClocksDiffer } from "#domain/boxes/clock-trust.ts";
+import type { VoterLinks } from "#domain/boxes/fault-tolerance.ts";
+import type { Halt } from "#domain/boxes/offline-status.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 /** Health report of a box. */
 export interface Health {
@@ -25,7 +25,7 @@ export interface Health {
   readonly mayStandIn?: boolean;
   /**
    * Former ids of the cluster's store, each of which a recovery replaced with a new one (see Meta in
-   * state/keys).
+   * daemon/state/storage/keys.ts).
    */
   readonly former?: readonly string[];
   /** Size of the store; voters only. */

@@ -1,16 +1,17 @@
 // Makes the snapshot for a backup from an observer's copy of the state, when no voter can make one.
-import { dumpItems } from "../../cluster/index.ts";
-import type { Books } from "../books/index.ts";
-import type { StartupCore } from "../core.ts";
-import type { Account } from "../domain/money/account.ts";
-import { isMoneyRow, type Row } from "../domain/money/ledger.ts";
-import { yieldToEventLoop } from "../runtime/event-loop.ts";
-import { toSettingWrite } from "../settings/setting-secrets.ts";
-import { sharedSettings } from "../settings/settings-in-state.ts";
-import { keys, type Records } from "../state/keys.ts";
-import type { BackupSnapshot } from "./backup-moment.ts";
+
+import type { Books } from "#books/index.ts";
+import { dumpItems } from "#cluster/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Account } from "#domain/money/account.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { toSettingWrite } from "#settings/setting-secrets.ts";
+import { sharedSettings } from "#settings/settings-in-state.ts";
+import { keys, type Records } from "#state/storage/keys.ts";
 import type { ClusterAccess } from "./engine.ts";
-import { LedgerBridge } from "./ledger-salvage.ts";
+import type { BackupSnapshot } from "./ledger/backup-moment.ts";
+import { LedgerBridge } from "./ledger/ledger-salvage.ts";
 
 export interface ObserverSnapshotParts
   extends Pick<StartupCore, "box" | "clock" | "secrets" | "settings" | "sharedSettings"> {

@@ -2,24 +2,24 @@
 // which decides which of them the box may carry out alone.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "../../cluster/index.ts";
-import type { Config } from "../../config/index.ts";
-import type { BoxAccounting } from "../accounting.ts";
-import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import { firstPartOf } from "../domain/jobs/job-parts.ts";
-import { isHeld } from "../domain/jobs/job.ts";
-import { type Money, money, zero } from "../domain/money/money.ts";
-import { type CutOff, neverCutOff, type ShutOutReason } from "../domain/boxes/offline-status.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { haltOf, type Offline, offlinePolicy, openOffline } from "../offline/index.ts";
-import type { Spool } from "../printing/spool/spool.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "#cluster/index.ts";
+import type { Config } from "#config/index.ts";
+import { type CutOff, neverCutOff, type ShutOutReason } from "#domain/boxes/offline-status.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { haltOf, type Offline, offlinePolicy, openOffline } from "#offline/index.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
 import type { Decide, Engine, Propose } from "./engine.ts";
-import { findOwnShutOut } from "./shut-out.ts";
-import type { TitleTexts } from "./title-encryption.ts";
+import type { TitleTexts } from "./keys/title-encryption.ts";
+import { findOwnShutOut } from "./returning/shut-out.ts";
 
 interface Parts {
   readonly data: string;

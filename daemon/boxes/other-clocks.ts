@@ -1,7 +1,7 @@
 // Says what the other boxes' clocks show, for the comparison with this box's.
-import type { BoxRecord } from "../domain/boxes/box.ts";
-import { minuteMs } from "../domain/time-units.ts";
-import type { Clock } from "../runtime/clock.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Engine } from "./engine.ts";
 
 /** A box still counts for this long after it fell silent, so that a lost answer or a restart ends no dispute. */

@@ -1,10 +1,10 @@
 // Gathers the facts from which a cluster's precautions are proposed.
-import { hasSiteProof } from "../access/site-proof.ts";
-import type { Core } from "../core.ts";
-import { type Precautions, proposePrecautions, siteTitleOf } from "../domain/boxes/precautions.ts";
-import { fileLayerOf } from "../domain/boxes/stored-settings.ts";
-import { precautionsFrom } from "../state/feature-levels.ts";
-import { placeCharges } from "../words/place-usage.ts";
+import { hasSiteProof } from "#access/site-proof.ts";
+import type { Core } from "#core.ts";
+import { type Precautions, proposePrecautions, siteTitleOf } from "#domain/boxes/precautions.ts";
+import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
+import { precautionsFrom } from "#state/feature-levels.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import type { Cluster } from "./cluster.ts";
 
 const keepersSetting = "spool.secondCopyOn";

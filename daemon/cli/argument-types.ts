@@ -1,6 +1,6 @@
 // Derives the types of a command's arguments from its usage and options, and compares them with its route.
-import type { Contract, RouteName } from "../contract.ts";
-import type { ClientInput } from "../http/route.ts";
+import type { Contract, RouteName } from "#contract.ts";
+import type { ClientInput } from "#http/route.ts";
 import type { OrUndefined } from "./client.ts";
 import type { OptionTable } from "./options.ts";
 

@@ -6,12 +6,12 @@ import { type ClientRequest, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
-import type { Contract, RouteName } from "../contract.ts";
-import { defined } from "../domain/defined.ts";
-import type { ClientAnswer, ClientInput } from "../http/route.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Fault } from "../runtime/faults.ts";
-import type { Language } from "../words/index.ts";
+import type { Contract, RouteName } from "#contract.ts";
+import { defined } from "#domain/defined.ts";
+import type { ClientAnswer, ClientInput } from "#http/route.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Language } from "#words/index.ts";
 import { connectSecurely } from "./secure-connection.ts";
 import { usageError } from "./usage-error.ts";
 

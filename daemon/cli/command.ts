@@ -1,8 +1,8 @@
 // Declares a command: its arguments, its route, and how the answer is shown.
-import type { Contract, RouteName } from "../contract.ts";
-import { defined } from "../domain/defined.ts";
-import type { ClientAnswer } from "../http/route.ts";
-import { fill, type Key, type Values } from "../words/index.ts";
+import type { Contract, RouteName } from "#contract.ts";
+import { defined } from "#domain/defined.ts";
+import type { ClientAnswer } from "#http/route.ts";
+import { fill, type Key, type Values } from "#words/index.ts";
 import type { Arguments, Fields, Subject, UnfilledParameters, UnknownFields } from "./argument-types.ts";
 import type { Context, Lines, Output } from "./context.ts";
 import type { Help, OptionTable } from "./options.ts";

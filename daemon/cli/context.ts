@@ -2,14 +2,14 @@
 import { once } from "node:events";
 import { join, resolve } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import type { RestoredBackup, RestoreInput } from "../domain/boxes/backup.ts";
-import { defined } from "../domain/defined.ts";
-import { money, showMoney } from "../domain/money/money.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { type Random, uuidv7 } from "../runtime/random.ts";
-import { formatDate, formatMoney } from "../words/format.ts";
-import { fill, type Key, type Language, languages, say, type Values } from "../words/index.ts";
+import type { RestoredBackup, RestoreInput } from "#domain/boxes/backup.ts";
+import { defined } from "#domain/defined.ts";
+import { money, showMoney } from "#domain/money/money.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
+import { formatDate, formatMoney } from "#words/format.ts";
+import { fill, type Key, type Language, languages, say, type Values } from "#words/index.ts";
 import { Client, type Target } from "./client.ts";
 import { type Column, formatPairs, formatTable, type Pair } from "./text-columns.ts";
 

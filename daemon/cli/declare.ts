@@ -10,9 +10,9 @@ export {
   type Help,
   keyOption,
   numeric,
+  type Option,
   onlyIfSet,
   onOrOff,
-  type Option,
   parseAmount,
   reasonOption,
   text,
@@ -21,4 +21,4 @@ export {
   upload,
 } from "./options.ts";
 export type { Column, Pair } from "./text-columns.ts";
-export { usageError, UsageError } from "./usage-error.ts";
+export { UsageError, usageError } from "./usage-error.ts";

@@ -1,6 +1,6 @@
 // Command-line options that filter a history by printer and by day.
-import { addDays, isDate } from "../domain/calendar.ts";
-import { beginningOf } from "../runtime/days.ts";
+import { addDays, isDate } from "#domain/calendar.ts";
+import { beginningOf } from "#runtime/days.ts";
 import type { Context } from "./context.ts";
 import { text } from "./options.ts";
 import { usageError } from "./usage-error.ts";

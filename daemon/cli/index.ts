@@ -1,9 +1,9 @@
 // The command line, `quoin <noun> <verb>`: parses the arguments, runs one command and returns its exit code.
 // Never loaded by `quoin run`.
 import yargs from "yargs";
-import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
-import { clusterCommands } from "../features/cluster/cli.ts";
-import { copierCommands } from "../features/copiers/cli.ts";
+import { backupCommands, nightlyBackupCommand } from "#features/backup/cli.ts";
+import { clusterCommands } from "#features/cluster/cli.ts";
+import { copierCommands } from "#features/copiers/cli.ts";
 import {
   debtCommands,
   grantCommands,
@@ -12,61 +12,61 @@ import {
   payOutCommands,
   refundCommands,
   transferCommand,
-} from "../features/credit/cli.ts";
-import { doctorCommand, statusCommand } from "../features/diagnosis/cli.ts";
-import { sourceCommands } from "../features/directories/cli.ts";
-import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
+} from "#features/credit/cli.ts";
+import { doctorCommand, statusCommand } from "#features/diagnosis/cli.ts";
+import { sourceCommands } from "#features/directories/cli.ts";
+import { apiKeyCommand, approvalCommand, webhookCommand } from "#features/integrations/cli.ts";
 import {
   delegationCommands,
-  senderCommands,
   jobCommands,
   jobFieldCommand,
   plainPrintingCommand,
-} from "../features/jobs/cli.ts";
-import { leaseCommands } from "../features/leases/cli.ts";
-import { importCommand, schoolYearCommand } from "../features/lists/cli.ts";
-import { meterCommands } from "../features/meters/cli.ts";
-import { recordCommands } from "../features/recordings/cli.ts";
-import { certificateCommand, networkCommands } from "../features/network/cli.ts";
-import { mailCommands } from "../features/notifications/cli.ts";
-import { paymentCommands } from "../features/payments/cli.ts";
+  senderCommands,
+} from "#features/jobs/cli.ts";
+import { leaseCommands } from "#features/leases/cli.ts";
+import { importCommand, schoolYearCommand } from "#features/lists/cli.ts";
+import { meterCommands } from "#features/meters/cli.ts";
+import { certificateCommand, networkCommands } from "#features/network/cli.ts";
+import { mailCommands } from "#features/notifications/cli.ts";
+import { paymentCommands } from "#features/payments/cli.ts";
 import {
   credentialCommands,
   guestCommands,
   slipCommand,
   unitCommands,
   userCommands,
-} from "../features/people/cli.ts";
-import { orderCommands } from "../features/print-room/cli.ts";
-import { printServerCommands } from "../features/print-servers/cli.ts";
-import { priceCommands, printerCommands, queueCommands } from "../features/printers/cli.ts";
-import { privacyCommands } from "../features/privacy/cli.ts";
-import { auditCommand, monthCommand, reportCommand } from "../features/reports/cli.ts";
-import { scanCommands } from "../features/scans/cli.ts";
-import { establishmentCommand, settingsCommand } from "../features/settings/cli.ts";
-import { signInCommands } from "../features/sign-in/cli.ts";
+} from "#features/people/cli.ts";
+import { orderCommands } from "#features/print-room/cli.ts";
+import { printServerCommands } from "#features/print-servers/cli.ts";
+import { priceCommands, printerCommands, queueCommands } from "#features/printers/cli.ts";
+import { privacyCommands } from "#features/privacy/cli.ts";
+import { recordCommands } from "#features/recordings/cli.ts";
+import { auditCommand, monthCommand, reportCommand } from "#features/reports/cli.ts";
+import { scanCommands } from "#features/scans/cli.ts";
+import { establishmentCommand, settingsCommand } from "#features/settings/cli.ts";
+import { signInCommands } from "#features/sign-in/cli.ts";
 import {
   deviceCommands,
   displayCommand,
   readerCommands,
   simCommands,
   terminalCommands,
-} from "../features/terminals/cli.ts";
-import { tillCommands } from "../features/tills/cli.ts";
-import { stickCommand, updateCommand } from "../features/updates/cli.ts";
-import { voucherCommands } from "../features/vouchers/cli.ts";
+} from "#features/terminals/cli.ts";
+import { tillCommands } from "#features/tills/cli.ts";
+import { stickCommand, updateCommand } from "#features/updates/cli.ts";
+import { voucherCommands } from "#features/vouchers/cli.ts";
 import {
+  budgetCommands,
+  payerCommands,
+  printApprovalCommands,
   quotaCommands,
   rightCommands,
   ruleCommands,
   trialCommands,
-  budgetCommands,
-  payerCommands,
-  printApprovalCommands,
-} from "../features/who-may-what/cli.ts";
-import { type Fault, isFault } from "../runtime/faults.ts";
-import { faultSentence } from "../words/faults.ts";
-import { type Language, languageOf, say } from "../words/index.ts";
+} from "#features/who-may-what/cli.ts";
+import { type Fault, isFault } from "#runtime/faults.ts";
+import { type Language, languageOf, say } from "#words/index.ts";
+import { faultSentence } from "#words/problems/faults.ts";
 import { BoxUnreachable, ProblemAnswer } from "./client.ts";
 import { command } from "./command.ts";
 import { Context, type ExitCode, type Io, parseLanguageOption } from "./context.ts";

@@ -1,8 +1,8 @@
 // The kinds of options and positional arguments that a command declares.
 import type { Options } from "yargs";
-import type { Money } from "../domain/money/money.ts";
-import { disambiguateAmount, readAmount } from "../words/format.ts";
-import { type Key, say } from "../words/index.ts";
+import type { Money } from "#domain/money/money.ts";
+import { disambiguateAmount, readAmount } from "#words/format.ts";
+import { type Key, say } from "#words/index.ts";
 import type { Context, Say } from "./context.ts";
 import { readFileArgument } from "./list-files.ts";
 import { UsageError } from "./usage-error.ts";

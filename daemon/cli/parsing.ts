@@ -1,7 +1,7 @@
 // Hands the declared commands to yargs, and reads their arguments from what it has parsed.
 import type { Argv, PositionalOptions } from "yargs";
-import { assert } from "../domain/bug.ts";
-import { fill, isKey, type Language } from "../words/index.ts";
+import { assert } from "#domain/bug.ts";
+import { fill, isKey, type Language } from "#words/index.ts";
 import { type Command, positionalsOf } from "./command.ts";
 import { type Context, type Globals, type Output, sayIn } from "./context.ts";
 import { type Help, type OptionTable, text } from "./options.ts";

@@ -1,5 +1,5 @@
 // Reads the argument of a command that says who pays.
-import { budgetOwnerOf, type Purse, toBudgetName } from "../domain/limits/purse.ts";
+import { budgetOwnerOf, type Purse, toBudgetName } from "#domain/limits/purse.ts";
 import { usageError } from "./usage-error.ts";
 
 /** Parses `credit`, `establishment`, or a budget such as `department:Physics`. */

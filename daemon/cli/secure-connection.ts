@@ -2,7 +2,7 @@
 // authority that this machine trusts, or match the fingerprint that the user gave.
 import { isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
-import { Fault } from "../runtime/faults.ts";
+import { Fault } from "#runtime/faults.ts";
 
 /** No authority vouches for the box's certificate, and its fingerprint is not the one that was given. */
 export class UnknownCertificate extends Fault {

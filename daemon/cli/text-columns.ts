@@ -1,5 +1,5 @@
 // Formats tables, and pairs of a heading and a value, as aligned lines.
-import type { Key, Language } from "../words/index.ts";
+import type { Key, Language } from "#words/index.ts";
 import { translateKeyword } from "./keywords.ts";
 
 type Align = "left" | "right";

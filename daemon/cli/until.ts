@@ -1,7 +1,7 @@
 // Parses the expiry time of an account or a card as people type it, in the place's time zone.
-import { dateAt, isDate } from "../domain/calendar.ts";
-import { parseTimestamp } from "../runtime/clock.ts";
-import { momentOf } from "../runtime/days.ts";
+import { dateAt, isDate } from "#domain/calendar.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { momentOf } from "#runtime/days.ts";
 import type { Context } from "./context.ts";
 import { text } from "./options.ts";
 import { usageError } from "./usage-error.ts";

@@ -1,5 +1,5 @@
 // The error for a wrong command line.
-import { type Key, type Language, say, type Values } from "../words/index.ts";
+import { type Key, type Language, say, type Values } from "#words/index.ts";
 
 /** An invalid command line, reported in one sentence with exit code 2. */
 export class UsageError extends Error {

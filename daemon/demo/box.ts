@@ -6,13 +6,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import type { Row } from "../domain/money/ledger.ts";
-import { charsetAndLanguage, group, groupOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
-import { sendIppRequest } from "../ipp-protocol/client.ts";
-import { operations } from "../ipp-protocol/codes.ts";
-import { tags } from "../ipp-protocol/message.ts";
-import { systemClock } from "../runtime/clock.ts";
-import { systemRandom, uuidv7 } from "../runtime/random.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { charsetAndLanguage, group, groupOf, mime, nameValue, numberOf, uri } from "#ipp-protocol/build.ts";
+import { sendIppRequest } from "#ipp-protocol/client.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom, uuidv7 } from "#runtime/random.ts";
 
 interface BoxAddresses {
   readonly box: string;

@@ -3,9 +3,9 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { fetchEtcd, findEtcd } from "../../cluster/index.ts";
-import { readEnvironment } from "../../config/index.ts";
-import { systemRandom } from "../runtime/random.ts";
+import { fetchEtcd, findEtcd } from "#cluster/index.ts";
+import { readEnvironment } from "#config/index.ts";
+import { systemRandom } from "#runtime/random.ts";
 import { DemoBox, type PrintLine } from "./box.ts";
 import { CuttableLinks } from "./wires.ts";
 

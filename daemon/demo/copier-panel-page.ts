@@ -1,5 +1,5 @@
 // The page that stands for a copier's own screen in the demonstration.
-import { escapeHtml } from "../runtime/mail/html.ts";
+import { escapeHtml } from "#runtime/mail/html.ts";
 import { schoolMembers } from "./school.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
 

@@ -2,10 +2,10 @@
 // who somebody is, and copies only for those whom the box admits.
 import { createServer, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
-import { panelBase, panelBindNameOf } from "../domain/printers/copier-panel.ts";
-import type { CopierName, PrinterName, TerminalName } from "../domain/ids.ts";
-import { minuteMs } from "../domain/time-units.ts";
-import { systemClock } from "../runtime/clock.ts";
+import type { CopierName, PrinterName, TerminalName } from "#domain/ids.ts";
+import { panelBase, panelBindNameOf } from "#domain/printers/copier-panel.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
 import { drawPanelPage, type LdapAccess } from "./copier-panel-page.ts";
 import { failureReasonOf } from "./failure.ts";

@@ -1,5 +1,5 @@
 // Draws the demo school's crest: a blue shield with three white waves.
-import { encodePng } from "../printing/documents/inspect/png.ts";
+import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
 
 const size = 192;
 /** Blue, green and red, in the order in which `encodePng` reads them. */

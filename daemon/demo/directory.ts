@@ -4,7 +4,7 @@ import { access, mkdir, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { systemClock } from "../runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
 import { groupByRole } from "./school.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";

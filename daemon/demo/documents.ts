@@ -1,6 +1,6 @@
 // Generates the demo's small PDF documents. Each page has a heading, some text and a bar chart, in colour or
 // black.
-import { toPdfString, writeSimplePdf } from "../printing/documents/plain-pdf.ts";
+import { toPdfString, writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 
 export interface DemoPage {
   readonly heading: string;

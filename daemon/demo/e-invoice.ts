@@ -1,6 +1,6 @@
 // Writes a small invoice in UBL, to be dropped on a lease.
-import type { Period } from "../domain/calendar.ts";
-import { sumBy } from "../domain/sum.ts";
+import type { Period } from "#domain/calendar.ts";
+import { sumBy } from "#domain/sum.ts";
 
 interface Line {
   readonly name: string;

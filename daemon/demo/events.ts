@@ -1,8 +1,9 @@
 // Generates the timestamped events at the demo school: prints, payments and outages. Pure and
 // deterministic.
-import type { AlertFacts } from "../domain/reports/alert.ts";
-import { dateAt } from "../domain/calendar.ts";
-import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
+
+import { dateAt } from "#domain/calendar.ts";
+import type { AlertFacts } from "#domain/reports/alert.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { type School, type SchoolMember, type SchoolRole, schoolMembers, schoolZone } from "./school.ts";
 import { createSeededRandom, pick } from "./seeded-random.ts";
 

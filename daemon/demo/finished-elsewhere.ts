@@ -1,8 +1,8 @@
 // Finishing elsewhere in the demo: a document to jam, and a print of the past that ended in the library.
-import type { JobId, PrinterName } from "../domain/ids.ts";
-import { restIdOf } from "../domain/jobs/job-parts.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Money } from "../domain/money/money.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
 import type { PastBox } from "./past-box.ts";
 
 /** Waits for a teacher. The other waiting documents come out too fast for a viewer to jam their printer. */

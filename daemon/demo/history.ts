@@ -1,21 +1,15 @@
 // Replays the past of the demo school through the real commands. For every print job, it accepts the job,
 // reserves credit and books the charge. Pupils top up at the till, which is counted each evening.
-import { defined } from "../domain/defined.ts";
-import { impressionsInCopy, type PackedFacts, plainTicket, type Ticket } from "../domain/jobs/document.ts";
-import {
-  type CommandId,
-  type JobId,
-  type PrinterName,
-  type QueueName,
-  reservationId,
-} from "../domain/ids.ts";
-import type { Job, JobSource } from "../domain/jobs/job.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { money } from "../domain/money/money.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { noAmounts } from "../domain/money/till.ts";
-import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
-import { uuidv7 } from "../runtime/random.ts";
+import { defined } from "#domain/defined.ts";
+import { type CommandId, type JobId, type PrinterName, type QueueName, reservationId } from "#domain/ids.ts";
+import { impressionsInCopy, type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job, JobSource } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { noAmounts } from "#domain/money/till.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { DemoEvent, DemoPayment, ForgottenDocument, PastAlert, PrintedDocument } from "./events.ts";
 import { finishElsewhere } from "./finished-elsewhere.ts";
 import { activitiesByLogin } from "./limits.ts";

@@ -1,9 +1,9 @@
 // Gives three of the demo's printers a lease, and invents their invoices from their meter readings.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { addDays, addMonths, dateAt, firstDayOfSpan, type Period } from "../domain/calendar.ts";
-import type { MeterReading } from "../domain/printers/meter-reading.ts";
-import { systemClock } from "../runtime/clock.ts";
+import { addDays, addMonths, dateAt, firstDayOfSpan, type Period } from "#domain/calendar.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
 import { writeUblInvoice } from "./e-invoice.ts";
 import { schoolZone } from "./school.ts";

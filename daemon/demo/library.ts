@@ -1,12 +1,12 @@
 // The public library that `npm run demo -- --library` shows on its first day: patrons from a library system, a
 // till, a copier that takes coins, and a visitor who has sent a document from home.
 import { join } from "node:path";
-import { placePresets } from "../domain/boxes/place-kind.ts";
-import type { PriceName, PrinterName, QueueName, UserId } from "../domain/ids.ts";
-import { money } from "../domain/money/money.ts";
-import { systemClock } from "../runtime/clock.ts";
-import { systemRandom, uuidv7 } from "../runtime/random.ts";
-import { allLanguages } from "../words/index.ts";
+import { placePresets } from "#domain/boxes/place-kind.ts";
+import type { PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom, uuidv7 } from "#runtime/random.ts";
+import { allLanguages } from "#words/index.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { type FakePatron, sipAccount, startLibrarySystem } from "./library-system.ts";
 import { printPhoneHint, printShellHints } from "./links.ts";

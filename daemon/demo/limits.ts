@@ -1,9 +1,9 @@
 // The demo school's quotas, budget, free credit, rights and print rules, as examples for their admin pages.
-import type { CommandId, PrinterName, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { money } from "../domain/money/money.ts";
-import type { Rule } from "../domain/limits/print-rule.ts";
-import type { Quota } from "../domain/limits/quota.ts";
+import type { CommandId, PrinterName, UserId } from "#domain/ids.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import type { PastBox } from "./past-box.ts";
 import { type School, schoolZone as zone } from "./school.ts";
 

@@ -1,11 +1,11 @@
 // Invents the meter readings of the demo's printers. Their counters follow the school's prints, and their toner
 // ends at the levels that the simulated printers show today.
-import { addMonths, dateAt, daysBetween, firstDayOfSpan } from "../domain/calendar.ts";
-import type { MeterReading } from "../domain/printers/meter-reading.ts";
-import { lowSupplyPercent } from "../domain/printers/printer-supply.ts";
-import { dayMs, minuteMs } from "../domain/time-units.ts";
-import { computePagesPerDay, maxRecentReadings } from "../domain/printers/toner-forecast.ts";
-import { suppliesOf } from "../printing/printers/drivers/simulated.ts";
+import { addMonths, dateAt, daysBetween, firstDayOfSpan } from "#domain/calendar.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { lowSupplyPercent } from "#domain/printers/printer-supply.ts";
+import { computePagesPerDay, maxRecentReadings } from "#domain/printers/toner-forecast.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { suppliesOf } from "#printing/printers/drivers/simulated.ts";
 import type { DemoEvent } from "./events.ts";
 import { type SchoolPrinter, schoolZone } from "./school.ts";
 import type { HistoryParts } from "./school-setup.ts";

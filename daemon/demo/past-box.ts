@@ -3,17 +3,17 @@
 // can verify the ledger. The records stay in memory until the end, because parsing and storing them for each
 // command takes longer than deciding it.
 import { join } from "node:path";
-import { openEmbeddedStore, storeLimits } from "../../cluster/index.ts";
-import { anonymizeActionId } from "../books/index.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { makeDirectory } from "../runtime/files.ts";
-import { newSalt, type Random, uuidv7 } from "../runtime/random.ts";
-import { openSecrets, type Secrets } from "../runtime/secrets.ts";
-import type { Command, CommandName, Outcome } from "../state/commands.ts";
-import { decide } from "../state/decide/index.ts";
-import { View } from "../state/transaction-view.ts";
+import { anonymizeActionId } from "#books/index.ts";
+import { openEmbeddedStore, storeLimits } from "#cluster/index.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { openSecrets, type Secrets } from "#runtime/crypto/secrets.ts";
+import { makeDirectory } from "#runtime/files.ts";
+import { newSalt, type Random, uuidv7 } from "#runtime/random.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { decide } from "#state/decide/index.ts";
+import { View } from "#state/storage/transaction-view.ts";
 
 type SuccessfulOutcome<N extends CommandName> = Exclude<Outcome<N>, { readonly refused: unknown }>;
 

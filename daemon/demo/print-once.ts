@@ -3,10 +3,10 @@ import { execFile } from "node:child_process";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { JobRow } from "../domain/money/ledger.ts";
-import { money, showMoney } from "../domain/money/money.ts";
-import { buildCalibrationPdf } from "../printing/printers/calibration.ts";
-import { isMissing } from "../runtime/files.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money, showMoney } from "#domain/money/money.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { isMissing } from "#runtime/files.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 
 export interface DemoPrintResult {

@@ -1,11 +1,12 @@
 // Sets the demo school up through the real commands: its box, prices, printers, till, limits and users.
-import { defined } from "../domain/defined.ts";
-import type { PriceName, PrinterName, QueueName, TillName, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { money } from "../domain/money/money.ts";
-import { dailyTakingsLimit } from "../domain/boxes/observer-takings-limit.ts";
-import { dayMs, hourMs } from "../domain/time-units.ts";
-import { type Random, uuidv7 } from "../runtime/random.ts";
+
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { defined } from "#domain/defined.ts";
+import type { PriceName, PrinterName, QueueName, TillName, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import type { Calendar } from "./events.ts";
 import { activitiesByLogin, groupsByPrinter, setSchoolLimits } from "./limits.ts";
 import type { PastBox } from "./past-box.ts";

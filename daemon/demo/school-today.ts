@@ -2,9 +2,9 @@
 // calls the API for all of it, as the administrator or as the person concerned.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { addDays, dateAt, firstDayOfPreviousSpan, firstDayOfSpan } from "../domain/calendar.ts";
-import { dayMs } from "../domain/time-units.ts";
-import { systemClock } from "../runtime/clock.ts";
+import { addDays, dateAt, firstDayOfPreviousSpan, firstDayOfSpan } from "#domain/calendar.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { DemoBox, DemoSession, PrintLine } from "./box.ts";
 import { buildDemoPdf } from "./documents.ts";
 import { failureReasonOf } from "./failure.ts";
@@ -13,9 +13,9 @@ import { signLeases } from "./leases.ts";
 import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";
-import { examPaperTitle } from "./watermarks.ts";
 import { scanLetter } from "./searchable-scans.ts";
 import { sendStuckDocuments } from "./stuck-documents.ts";
+import { examPaperTitle } from "./watermarks.ts";
 import { spoiledPrints } from "./whole-history.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
 

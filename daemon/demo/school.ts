@@ -1,8 +1,8 @@
 // The fictional school of the demo: its users, printers, prices and held jobs.
-import type { CopierName, TerminalName } from "../domain/ids.ts";
-import { money } from "../domain/money/money.ts";
-import type { Capabilities } from "../domain/printers/printer-capabilities.ts";
-import type { Role } from "../domain/people/user.ts";
+import type { CopierName, TerminalName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Role } from "#domain/people/user.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import type { DemoPage } from "./documents.ts";
 
 export const schoolZone = "Europe/Paris";

@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import { basename, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
-import { toPdfString, writeSimplePdf } from "../printing/documents/plain-pdf.ts";
+import { toPdfString, writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { listenOnLoopback } from "./sinks.ts";
 
 const drawLines = (...lines: readonly string[]): string =>

@@ -2,8 +2,8 @@
 // along the way.
 import { createHash } from "node:crypto";
 import { readdirSync } from "node:fs";
-import { money, showMoney } from "../domain/money/money.ts";
-import { buildCalibrationPdf } from "../printing/printers/calibration.ts";
+import { money, showMoney } from "#domain/money/money.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { type DemoBoxes, type DemoBoxName, demoBoxNames } from "./boxes.ts";
 

@@ -1,5 +1,5 @@
 // The demo school stamps its exam papers.
-import type { Rule } from "../domain/limits/print-rule.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
 
 /** The title of a document that waits for a teacher, and that the rule stamps. */
 export const examPaperTitle = "Épreuve commune de seconde";

@@ -1,12 +1,12 @@
 // Generates the whole school's history: its budgets and their managers, its years of printing, and the recent
 // events that an operator still has to handle.
-import { dateAt } from "../domain/calendar.ts";
-import type { CommandId, PriceName } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { money } from "../domain/money/money.ts";
-import { noAmounts } from "../domain/money/till.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
+import { dateAt } from "#domain/calendar.ts";
+import type { CommandId, PriceName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { noAmounts } from "#domain/money/till.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { type DemoEvent, generateDemoEvents } from "./events.ts";
 import { float, playEvents } from "./history.ts";
 import { schoolRules, setPupilGrantPlan } from "./limits.ts";

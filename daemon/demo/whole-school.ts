@@ -1,7 +1,7 @@
 // Defines the school that `npm run demo` shows: the named users, and enough others to make 600.
-import { dateAt, daysBetween, firstDayOfSpan } from "../domain/calendar.ts";
-import { dayMs } from "../domain/time-units.ts";
-import type { Role } from "../domain/people/user.ts";
+import { dateAt, daysBetween, firstDayOfSpan } from "#domain/calendar.ts";
+import type { Role } from "#domain/people/user.ts";
+import { dayMs } from "#domain/time-units.ts";
 import {
   type School,
   type SchoolMember,

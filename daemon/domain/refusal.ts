@@ -1,4 +1,4 @@
-// Refusals are expected rejections, returned as values and never thrown. `daemon/words/refusals.ts` maps each
+// Refusals are expected rejections, returned as values and never thrown. `daemon/words/problems/refusals.ts` maps each
 // code to an IPP status, an HTTP status and a message. If several apply, the first check in
 // `daemon/state/decide/` wins.
 

@@ -5,12 +5,13 @@ import { isIP } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Core } from "../core.ts";
-import { type NetworkAccess, networkAllows } from "../domain/access/place-networks.ts";
-import { defined } from "../domain/defined.ts";
-import { hasPermission, type Permission } from "../domain/access/role-permissions.ts";
-import type { Tls } from "../runtime/tls.ts";
-import type { Language } from "../words/index.ts";
+import type { Core } from "#core.ts";
+import { type NetworkAccess, networkAllows } from "#domain/access/place-networks.ts";
+import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { Tls } from "#runtime/network/tls.ts";
+import type { Language } from "#words/index.ts";
+import { chooseRequestLanguage } from "#words/offered-languages.ts";
 import {
   findApiKey,
   loadToken,
@@ -36,7 +37,6 @@ import { RequestLimit } from "./request-limit.ts";
 import type { RouteAudience } from "./route.ts";
 import { type Authorize, buildServer, sendProblem } from "./server.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
-import { chooseRequestLanguage } from "../words/offered-languages.ts";
 
 export interface ApiOptions {
   /** The data directory, which holds the Unix socket and the API token. */

@@ -1,11 +1,11 @@
 // Applies one action to many items, and reports the items for which it was refused.
 
-import type { Core } from "../core.ts";
-import type { CommandId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { Language } from "../words/index.ts";
-import { refusalSentence } from "../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { BulkResultView } from "./schemas/bulk-actions.ts";
 
 /** The caller of a bulk action, and the idempotency key of the whole request. */

@@ -1,18 +1,19 @@
 // Identifies the API's callers: the owner of the Unix socket, the holder of the box's token or an API key, a
 // signed-in user, a kiosk, or an anonymous client.
-import { addressGroupOf } from "../runtime/address-group.ts";
+
 import { createHash, timingSafeEqual } from "node:crypto";
 import { chmod, mkdir, open, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Core } from "../core.ts";
-import { type ApiKey, actorOfKey, isKeyExpired, keyPrefix } from "../domain/access/api-key.ts";
-import type { TerminalName } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { hasPermission, type Permission, scopesGrantPermission } from "../domain/access/role-permissions.ts";
-import { type BrowserSession, sessionTouchIntervalMs } from "../domain/access/session-lifetime.ts";
-import { type Lock, lockedUntil, type TryLimit, withWrongTry } from "../domain/access/sign-in-lockout.ts";
-import { isAdministrator, type User } from "../domain/people/user.ts";
-import type { Random } from "../runtime/random.ts";
+import type { Core } from "#core.ts";
+import { type ApiKey, actorOfKey, isKeyExpired, keyPrefix } from "#domain/access/api-key.ts";
+import { hasPermission, type Permission, scopesGrantPermission } from "#domain/access/role-permissions.ts";
+import { type BrowserSession, sessionTouchIntervalMs } from "#domain/access/session-lifetime.ts";
+import { type Lock, lockedUntil, type TryLimit, withFailedAttempt } from "#domain/access/sign-in-lockout.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isAdministrator, type User } from "#domain/people/user.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
+import type { Random } from "#runtime/random.ts";
 import type { RouteAudience } from "./route.ts";
 
 export type Principal =
@@ -67,7 +68,7 @@ export function mayUseRoute(principal: Principal, audience: RouteAudience, permi
 }
 
 /**
- * A 256-bit token cannot be guessed. The limit on wrong tries only stops a broken script from flooding the
+ * A 256-bit token cannot be guessed. The limit on failed attempts only stops a broken script from flooding the
  * box and its log.
  */
 const tokenBytes = 32;
@@ -120,7 +121,7 @@ export class WrongTokens {
     const kind = until === undefined ? "wrong-try" : "try-while-locked";
     this.#parts.recordSecurityEvent({ kind, way: "web", proof, address, until });
     if (until !== undefined) return until;
-    const lock = withWrongTry(this.#locks.get(group), wrongTokenLimit, now);
+    const lock = withFailedAttempt(this.#locks.get(group), wrongTokenLimit, now);
     this.#locks.delete(group);
     this.#locks.set(group, lock);
     const oldest = this.#locks.keys().next().value;

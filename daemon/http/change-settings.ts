@@ -1,17 +1,17 @@
 // Changes settings for a request, and translates a refusal into the caller's language.
-import { formatSettingValue, librarySettingNames, type Setting } from "../../config/index.ts";
-import type { Core } from "../core.ts";
-import { defined } from "../domain/defined.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
-import { describeChange } from "../settings/shared-changes.ts";
-import type { SettingProblem, SettingState, SettingsChange } from "../settings/layered-settings.ts";
-import { credentialsMask, maskUrlCredentials } from "../runtime/log.ts";
-import { trustSetting } from "../settings/server-passwords.ts";
-import type { OutsideAct } from "../state/commands.ts";
-import { furtherSettingsFrom } from "../state/feature-levels.ts";
-import { type Language, say } from "../words/index.ts";
-import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
-import { refuseFields, type FieldsRefusal } from "./error-responses.ts";
+import { formatSettingValue, librarySettingNames, type Setting } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { credentialsMask, maskUrlCredentials } from "#runtime/logs/log.ts";
+import type { SettingProblem, SettingState, SettingsChange } from "#settings/layered-settings.ts";
+import { trustSetting } from "#settings/server-passwords.ts";
+import { describeChange } from "#settings/shared-changes.ts";
+import type { OutsideAct } from "#state/commands.ts";
+import { furtherSettingsFrom } from "#state/feature-levels.ts";
+import { type Language, say } from "#words/index.ts";
+import { type SettingText, settingProblem, settingText, settingValueText } from "#words/settings.ts";
+import { type FieldsRefusal, refuseFields } from "./error-responses.ts";
 import { recordOutsideActs } from "./outside-acts.ts";
 
 /** The former version does not start with these in its file, so they wait until no box can fall back to it. */

@@ -1,10 +1,9 @@
 // Identifies browsers by their cookies (user sessions and kiosks), and checks the CSRF header of their
 // requests.
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { withBrowserToken } from "../accounting.ts";
-import type { Core } from "../core.ts";
-import { providerSignInTimeoutMs } from "../domain/access/identity-provider.ts";
-import type { UserId } from "../domain/ids.ts";
+import { withBrowserToken } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
 import {
   type BrowserSession,
   isSessionExpired,
@@ -13,10 +12,11 @@ import {
   mustChoosePassword,
   sessionTouchIntervalMs,
   userOfSession,
-} from "../domain/access/session-lifetime.ts";
-import { isUserActive, type User } from "../domain/people/user.ts";
-import { type ArrivedRequest, clientAddressOf, clientUsesTls } from "../runtime/client-address.ts";
-import { isSameSecret } from "../runtime/same-secret.ts";
+} from "#domain/access/session-lifetime.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import { type ArrivedRequest, clientAddressOf, clientUsesTls } from "#runtime/network/client-address.ts";
 import type { Principal } from "./caller-authentication.ts";
 import type { RouteAudience } from "./route.ts";
 

@@ -1,13 +1,13 @@
 // Sends browsers to the encrypted pages once the setting `listen.plainPages` is off.
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { Core } from "../core.ts";
+import type { Core } from "#core.ts";
 import {
   type ArrivedRequest,
   clientUsesTls,
   isLoopback,
   isReverseProxy,
   peerAddressOf,
-} from "../runtime/client-address.ts";
+} from "#runtime/network/client-address.ts";
 import { readBearerToken } from "./caller-authentication.ts";
 import { accessProblem } from "./error-responses.ts";
 import { routePathOf, serverPaths } from "./network-admission.ts";

@@ -1,18 +1,18 @@
 // Builds problem documents (RFC 9457) from refusals, faults and bugs. `code` is for programs, and `detail`
 // for people.
 import type { z } from "zod";
-import type { FaultCode } from "../domain/fault-code.ts";
-import { namePattern } from "../domain/ids.ts";
-import { badInput, type Refusal, refuse } from "../domain/refusal.ts";
-import { isDiskFull, isFault } from "../runtime/faults.ts";
-import type { Key } from "../words/en.ts";
-import { faultHttpStatus, faultSentence } from "../words/faults.ts";
-import { type Language, say } from "../words/index.ts";
-import { refusalHttpStatus } from "../words/refusals.ts";
-import { refusalSentence } from "../words/refusal-sentence.ts";
-import { fill, isKey } from "../words/say.ts";
+import { defined } from "#domain/defined.ts";
+import type { FaultCode } from "#domain/fault-code.ts";
+import { namePattern } from "#domain/ids.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { isDiskFull, isFault } from "#runtime/faults.ts";
+import type { Key } from "#words/en.ts";
+import { type Language, say } from "#words/index.ts";
+import { faultHttpStatus, faultSentence } from "#words/problems/faults.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { refusalHttpStatus } from "#words/problems/refusals.ts";
+import { fill, isKey } from "#words/say.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
-import { defined } from "../domain/defined.ts";
 
 export interface Problem {
   readonly type: string;

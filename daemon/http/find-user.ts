@@ -1,10 +1,10 @@
 // Looks up the user that a request names by login, or returns a refusal.
 
-import type { Core } from "../core.ts";
-import type { UserId } from "../domain/ids.ts";
-import { normalizeLogin } from "../domain/people/login.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../domain/refusal.ts";
-import type { User } from "../domain/people/user.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 
 /** Refusal for a login that no user has. */
 export const noSuchUser = (login: string): Refusal => notFound("user", login);

@@ -1,13 +1,13 @@
 // The types of route handlers, which are plain functions of the box's services and a validated request. A
 // route without a handler does not compile.
 import type { Readable } from "node:stream";
-import type { Core } from "../core.ts";
-import type { CommandId, TerminalName } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { BrowserSession } from "../domain/access/session-lifetime.ts";
-import type { User } from "../domain/people/user.ts";
-import type { Language } from "../words/index.ts";
+import type { Core } from "#core.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import type { CommandId, TerminalName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
 import type { ActSize } from "./approvals/request-size.ts";
 import type { Browser } from "./cookies-and-csrf.ts";
 import type { HandlerAnswer, HandlerInput, Route } from "./route.ts";
@@ -71,7 +71,7 @@ interface Checks<R, Context> {
   /** The amount of money that the request would move. */
   readonly amount: (context: Context, call: Call<R>) => MaybePromise<number>;
   /** Tells whether this request requires that the caller typed their password recently. */
-  readonly needsFreshProof: (context: Context, call: Call<R>) => boolean;
+  readonly needsReauthentication: (context: Context, call: Call<R>) => boolean;
   /**
    * Returns the size of the request, such as how many people and how much money it affects. The size is
    * compared with the site's limits, above which a second administrator must approve. Undefined if the
@@ -81,8 +81,8 @@ interface Checks<R, Context> {
 }
 
 type RequiredChecks<R> =
-  | (R extends { readonly freshProof: "large-amounts" } ? "amount" : never)
-  | (R extends { readonly freshProof: "conditional" } ? "needsFreshProof" : never)
+  | (R extends { readonly reauthentication: "large-amounts" } ? "amount" : never)
+  | (R extends { readonly reauthentication: "conditional" } ? "needsReauthentication" : never)
   | (R extends { readonly approval: "when-large" } ? "measure" : never);
 
 /**

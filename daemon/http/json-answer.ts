@@ -1,8 +1,8 @@
 // Checks a handler's answer against its route's schema and writes it as JSON. Long lists are done item by
 // item, so that other work has its turns however large the answer is.
 import { z } from "zod";
-import type { LongWork } from "../domain/long-work.ts";
-import { encodeInSteps } from "../runtime/long-json.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { encodeInSteps } from "#runtime/formats/long-json.ts";
 
 /** A list of up to this many items is checked together with the rest of its answer. */
 const maxShortList = 8;

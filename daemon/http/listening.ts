@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { chmod, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import { createServer as createSafeServer } from "node:https";
-import { type FastifyInstance, fastify } from "fastify";
-import { pageAddress } from "../runtime/addresses.ts";
-import { Fault } from "../runtime/faults.ts";
 import type { Socket } from "node:net";
-import { acceptTls, type HandshakeParts } from "../runtime/tls.ts";
+import { type FastifyInstance, fastify } from "fastify";
+import { Fault } from "#runtime/faults.ts";
+import { pageAddress } from "#runtime/network/addresses.ts";
+import { acceptTls, type HandshakeParts } from "#runtime/network/tls.ts";
 
 export interface WebAddress {
   readonly host: string;

@@ -1,8 +1,8 @@
 // Sorting, searching and paging for all API routes that return a list (see `daemon/http/schemas/lists.ts`).
 
-import { badInput, isRefusal, type Refusal } from "../domain/refusal.ts";
-import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
-import type { LongWork } from "../domain/long-work.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 
 export interface ListQuery<C extends string> {
   readonly sort: C | `-${C}`;

@@ -3,10 +3,10 @@
 import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { FastifyInstance } from "fastify";
 import { type WebSocket, WebSocketServer } from "ws";
-import type { Fact } from "../state/facts.ts";
-import type { Core } from "../core.ts";
-import type { UserId } from "../domain/ids.ts";
-import { budgetOwnerOf } from "../domain/limits/purse.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
+import type { Fact } from "#state/facts.ts";
 import type { WebApp } from "./web-app.ts";
 
 export const livePath = "/api/v1/live";

@@ -1,8 +1,8 @@
 // Refuses the HTTP requests that the client's network does not allow.
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { Core } from "../core.ts";
-import { unknownAddress } from "../domain/access/network-address.ts";
-import { type NetworkAccess, networkAllows } from "../domain/access/place-networks.ts";
+import type { Core } from "#core.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import { type NetworkAccess, networkAllows } from "#domain/access/place-networks.ts";
 import { accessProblem } from "./error-responses.ts";
 import { noteRequest } from "./refused-requests.ts";
 import type { Route } from "./route.ts";

@@ -2,7 +2,7 @@
 // as this box.
 import { BlockList, isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
-import { unknownAddress } from "../domain/access/network-address.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
 
 type OwnAddresses = readonly {
   readonly address: string;

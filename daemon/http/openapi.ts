@@ -1,9 +1,9 @@
 // Generates the OpenAPI 3.1 description from the routes. zod converts their schemas to JSON Schema 2020-12.
 import { z } from "zod";
-import type { RefusalCode } from "../domain/refusal.ts";
-import { faults } from "../words/faults.ts";
-import { type Language, say, toFullLanguage } from "../words/index.ts";
-import { refusalHttpStatus, refusals } from "../words/refusals.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
+import { type Language, say, toFullLanguage } from "#words/index.ts";
+import { faults } from "#words/problems/faults.ts";
+import { refusalHttpStatus, refusals } from "#words/problems/refusals.ts";
 import { cookieName, csrfHeader } from "./cookies-and-csrf.ts";
 import { type AccessProblemCode, accessProblemStatus, problemType } from "./error-responses.ts";
 import type {

@@ -1,32 +1,33 @@
 // Limits what an operator can read from the state and the ledger to the sites and departments that they are
 // responsible for (their scope). Users of other sites and departments are hidden, along with those users'
 // jobs and money, and so are the printers, terminals, copiers and tills of other sites.
-import type { NamedThing } from "../state/owned-things.ts";
-import { isTillInScope } from "../state/queries/money/tills.ts";
-import { isCopierInScope } from "../state/queries/printers/copiers.ts";
-import type { Accounting } from "../accounting.ts";
-import type { MeterQuery } from "../books/meter-readings.ts";
-import { copierMeterName } from "../domain/printers/meter-reading.ts";
-import type { Core } from "../core.ts";
-import type { AlertDevice } from "../domain/reports/alert.ts";
-import { assert } from "../domain/bug.ts";
-import type { AccountId, PrinterName, TillName, UserId } from "../domain/ids.ts";
-import { budgetAccount } from "../domain/limits/purse.ts";
-import { notFound, type Refusal, refuseAsShared } from "../domain/refusal.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { MeterQuery } from "#books/reports/meter-readings.ts";
+import type { Core } from "#core.ts";
 import {
   isWithinReach,
   maySeePrinter,
   type Permission,
   type Reach,
   reachOf,
-} from "../domain/access/role-permissions.ts";
-import type { User } from "../domain/people/user.ts";
-import type { Command } from "../state/commands.ts";
-import type { OperatorScope } from "../state/queries/query-table.ts";
-import { withPrintersInScope } from "../state/queries/scope-rules.ts";
-import { answerInScope } from "../state/queries.ts";
-import { mapInTurns } from "../runtime/event-loop.ts";
-import { accountOwnerOf } from "../state/people-index.ts";
+} from "#domain/access/role-permissions.ts";
+import { assert } from "#domain/bug.ts";
+import type { AccountId, PrinterName, TillName, UserId } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import type { User } from "#domain/people/user.ts";
+import { copierMeterName } from "#domain/printers/meter-reading.ts";
+import { notFound, type Refusal, refuseAsShared } from "#domain/refusal.ts";
+import type { AlertDevice } from "#domain/reports/alert.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import type { NamedThing } from "#state/access/owned-things.ts";
+import type { Command } from "#state/commands.ts";
+import { accountOwnerOf } from "#state/people/people-index.ts";
+import { isTillInScope } from "#state/queries/money/tills.ts";
+import { isCopierInScope } from "#state/queries/printers/copiers.ts";
+import type { OperatorScope } from "#state/queries/query-table.ts";
+import { withPrintersInScope } from "#state/queries/scope-rules.ts";
+import { answerInScope } from "#state/queries.ts";
 import { sortTillsBySite } from "./till-sites.ts";
 
 /** Returns where a user has a permission, including the departments that name them as manager. */

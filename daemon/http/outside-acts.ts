@@ -1,9 +1,9 @@
 // Writes audit rows for what an operator does outside the replicated state: settings, certificates, exports.
-import type { Core } from "../core.ts";
-import type { Actor } from "../domain/access/actor.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { waitAtMost } from "../runtime/clock.ts";
-import type { OutsideAct } from "../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { waitAtMost } from "#runtime/clock.ts";
+import type { OutsideAct } from "#state/commands.ts";
 import type { Call } from "./handler.ts";
 import type { PathParams, Route } from "./route.ts";
 

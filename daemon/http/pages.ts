@@ -4,9 +4,9 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyReply } from "fastify";
-import { languageOf, languages } from "../words/index.ts";
+import type { Config } from "#config/index.ts";
+import { languageOf, languages } from "#words/index.ts";
 import { addBuiltFiles } from "./built-files.ts";
-import type { Config } from "../../config/index.ts";
 
 /**
  * The folder where `npm run build` puts the web pages. It is at the same relative path on a box as in a

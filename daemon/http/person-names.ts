@@ -1,12 +1,12 @@
 // Looks up the names by which people are shown.
-import type { Core } from "../core.ts";
-import type { Actor } from "../domain/access/actor.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import { defined } from "../domain/defined.ts";
-import { type UserId, uuidTimeOf } from "../domain/ids.ts";
-import { programActorNames } from "../domain/access/role-permissions.ts";
-import { nameActor } from "../words/actors.ts";
-import { type Language, say } from "../words/say.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { programActorNames } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, uuidTimeOf } from "#domain/ids.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { nameActor } from "#words/actors.ts";
+import { type Language, say } from "#words/say.ts";
 import { type Problem, refusalProblem } from "./error-responses.ts";
 
 /**

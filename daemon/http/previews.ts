@@ -1,9 +1,9 @@
 // What previews share. A preview carries out the act itself, as a rehearsal.
-import type { Core } from "../core.ts";
-import { isOverLimit } from "../domain/access/approval.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import type { Language } from "../words/index.ts";
-import { refusalSentence } from "../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import { isOverLimit } from "#domain/access/approval.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { ActSize } from "./approvals/request-size.ts";
 
 /** Who carries out an import, and whether it is only rehearsed. */

@@ -1,7 +1,7 @@
 // Looks up the display names of printers.
 
-import type { Core } from "../core.ts";
-import type { PrinterName } from "../domain/ids.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName } from "#domain/ids.ts";
 
 /** Returns a printer's display title, if it has one. */
 export function printerTitleOf(

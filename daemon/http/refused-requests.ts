@@ -1,9 +1,9 @@
 // Records the requests that are refused for want of a right, whichever check or route refused them.
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { Core } from "../core.ts";
-import { actorOfKey } from "../domain/access/api-key.ts";
-import { isRefusalOfRight, type Requester, WatchedRequest } from "../access/refusal-events.ts";
-import { clientAddressOf } from "../runtime/client-address.ts";
+import { isRefusalOfRight, type Requester, WatchedRequest } from "#access/refusal-events.ts";
+import type { Core } from "#core.ts";
+import { actorOfKey } from "#domain/access/api-key.ts";
+import { clientAddressOf } from "#runtime/network/client-address.ts";
 import type { Principal } from "./caller-authentication.ts";
 import { accessProblemStatus, type Problem } from "./error-responses.ts";
 

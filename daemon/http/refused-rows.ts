@@ -1,9 +1,9 @@
 // Puts into words what an import left out of a list: the rows that it refused, and the parts that it did not use.
-import { badInput, type Refusal } from "../domain/refusal.ts";
-import type { RefusedCell } from "../runtime/sheets/table.ts";
-import type { UnusedParts } from "../runtime/sheets/unused.ts";
-import { fill, isKey, type Key, type Language, say } from "../words/index.ts";
-import { refusalSentence } from "../words/refusal-sentence.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { RefusedCell } from "#runtime/sheets/table.ts";
+import type { UnusedParts } from "#runtime/sheets/unused.ts";
+import { fill, isKey, type Key, type Language, say } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 const maxShown = 1000;
 const maxNamedRows = 50;

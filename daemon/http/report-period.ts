@@ -1,8 +1,8 @@
 // Converts a report's days to the times between which the ledger is read.
-import type { Core } from "../core.ts";
-import { addDays, type Period } from "../domain/calendar.ts";
-import type { SumsQuery } from "../domain/reports/report.ts";
-import { findDayStart } from "../runtime/days.ts";
+import type { Core } from "#core.ts";
+import { addDays, type Period } from "#domain/calendar.ts";
+import type { SumsQuery } from "#domain/reports/report.ts";
+import { findDayStart } from "#runtime/days.ts";
 
 /** Clients say “no end” with the last date that can be written. */
 const dayAfter = (day: string): string => (day < "9999-12-31" ? addDays(day, 1) : day);

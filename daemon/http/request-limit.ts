@@ -1,6 +1,6 @@
 // Limits the requests of each signed-in person, over all their browsers, so that a script cannot fill the box.
-import type { UserId } from "../domain/ids.ts";
-import type { Clock } from "../runtime/clock.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 export const maxRequestBurst = 3_000;
 /** An open page of the console fetches its queries again about once a second while the site is busy. */

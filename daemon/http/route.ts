@@ -1,9 +1,9 @@
 // The declaration of an API route: who may call it, its input and its response. The server, the clients'
 // types and the OpenAPI description are derived from these declarations.
 import type { z } from "zod";
-import type { AuditAct } from "../domain/reports/audit-acts.ts";
-import type { Permission } from "../domain/access/role-permissions.ts";
-import type { FullLanguage } from "../words/index.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import type { FullLanguage } from "#words/index.ts";
 import type { Subject } from "./schemas/subjects.ts";
 
 /** Who may call a route, and what they need for it. */
@@ -34,15 +34,15 @@ export type Route = RouteAccess & RouteSafeguards & RouteDescription & { readonl
 
 interface RouteSafeguards {
   /**
-   * When the route asks a browser for a fresh proof before its handler runs. Each command is also judged by
+   * When the route asks a browser for re-authentication before its handler runs. Each command is also judged by
    * its effect (`daemon/state/decide/access/effect-table.ts`), so a route that sends one command needs nothing here.
    * - `never`: not beforehand, unless the handler's `measure` finds a large amount.
    * - `large-amounts`: if the handler's `amount` check finds one.
    * - `always`: for what no command shows, such as a backup, and for cards, codes and PINs.
-   * - `conditional`: the handler's `needsFreshProof` check alone decides, also for the commands.
+   * - `conditional`: the handler's `needsReauthentication` check alone decides, also for the commands.
    * - `in-request`: the request itself carries a password or a code, which the handler checks.
    */
-  readonly freshProof: "never" | "large-amounts" | "always" | "conditional" | "in-request";
+  readonly reauthentication: "never" | "large-amounts" | "always" | "conditional" | "in-request";
   /**
    * How the route waits for a second administrator. A command that makes an administrator always waits.
    * - `never`: not beforehand. The request waits if its first command gives too much money.
@@ -60,7 +60,11 @@ interface RouteSafeguards {
 }
 
 /** Nothing is asked before the handler runs. Its commands are still judged by their effects. */
-export const usualSafeguards = { freshProof: "never", approval: "never", repeat: "runs-again" } as const;
+export const usualSafeguards = {
+  reauthentication: "never",
+  approval: "never",
+  repeat: "runs-again",
+} as const;
 
 interface RouteDescription {
   readonly summary: Readonly<Record<FullLanguage, string>>;

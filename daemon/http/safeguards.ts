@@ -1,14 +1,14 @@
-// Runs a handler under the two safeguards: a fresh proof, so that a page left open is not enough, and a second
+// Runs a handler under the two safeguards: re-authentication, so that a page left open is not enough, and a second
 // administrator's approval. The whole request is judged first, and then each of its commands.
-import type { Core } from "../core.ts";
-import { asksApproval, isOverLimit } from "../domain/access/approval.ts";
-import { defined } from "../domain/defined.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { maxWithoutProof, type Safeguards } from "../domain/access/safeguards.ts";
-import type { BrowserSession } from "../domain/access/session-lifetime.ts";
-import { guardRequest } from "../state/request-safeguards.ts";
-import { readUploadBytes } from "../runtime/sheets/sheet-reader.ts";
-import { accountControlFrom } from "../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import { asksApproval, isOverLimit } from "#domain/access/approval.ts";
+import { maxWithoutProof, type Safeguards } from "#domain/access/safeguards.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
+import { guardRequest } from "#state/access/request-safeguards.ts";
+import { accountControlFrom } from "#state/feature-levels.ts";
 import {
   holdRequest,
   holdUntilRepeated,
@@ -58,7 +58,7 @@ export async function handleWithSafeguards(
   if (isLarge && !wasCarriedOut(core, held)) return holdRequest(core, held, size);
   const isApproved = route.approval === "then-repeat" && (await useApproval(core, held));
   const guarded = guardRequest(call.by, {
-    ...(isStale && route.freshProof !== "conditional" && route.freshProof !== "in-request"
+    ...(isStale && route.reauthentication !== "conditional" && route.reauthentication !== "in-request"
       ? { lacksProof: true }
       : {}),
     ...(isApproved ? {} : approvalSafeguardsOf(core, request)),
@@ -75,7 +75,8 @@ async function checkRouteProof(
   core: Core,
   { route, endpoint, call }: RouteRequest,
 ): Promise<Refusal | undefined> {
-  if (route.freshProof === "always" || endpoint.needsFreshProof?.(core, call)) return refuse("proof-needed");
+  if (route.reauthentication === "always" || endpoint.needsReauthentication?.(core, call))
+    return refuse("proof-needed");
   return checkAmountProof((await endpoint.amount?.(core, call)) ?? 0);
 }
 

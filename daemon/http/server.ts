@@ -1,19 +1,19 @@
 // Serves the API's routes: validates the input, calls the handler, and strips undeclared fields from the
 // response. Every listener has the same routes.
-import { sumBy } from "../domain/sum.ts";
-import { type PaceLimits, SenderPace } from "../runtime/sender-pace.ts";
-import { type Language, say } from "../words/say.ts";
-import { hideTitlesFrom } from "./title-hiding.ts";
+
 import { Readable } from "node:stream";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { ZodError } from "zod";
-import { withBrowserToken } from "../accounting.ts";
-import type { Core } from "../core.ts";
-import { defined } from "../domain/defined.ts";
-import { type CommandId, requestCommandId } from "../domain/ids.ts";
-import { badInput, isRefusal } from "../domain/refusal.ts";
-import type { Permission } from "../domain/access/role-permissions.ts";
-import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "../runtime/event-loop.ts";
+import { withBrowserToken } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { type CommandId, requestCommandId } from "#domain/ids.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "#runtime/event-loop.ts";
+import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
+import { type Language, say } from "#words/say.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
 import {
   createBrowser,
@@ -35,13 +35,14 @@ import { encodeAnswer } from "./json-answer.ts";
 import { restrictToScope } from "./operator-scope.ts";
 import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
+import { toNamedProblem } from "./person-names.ts";
 import { noteRequest, recordRefusedRequests, watchRequest } from "./refused-requests.ts";
 import { attachmentHeader, defaultHeaders } from "./response-headers.ts";
 import { type PathParams, type Route, type RouteAudience, requiredPermission } from "./route.ts";
 import { handleWithSafeguards } from "./safeguards.ts";
+import { hideTitlesFrom } from "./title-hiding.ts";
 import { discardUnreadBodies } from "./unread-body.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
-import { toNamedProblem } from "./person-names.ts";
 
 /**
  * Size limit of a JSON request body. The largest such body is a list of printers. Documents do not count,

@@ -1,7 +1,7 @@
 // Finds the sites whose takings a till's money belongs to, whoever paid it.
-import type { Accounting } from "../accounting.ts";
-import { type Till, tillAccount, tillOf } from "../domain/money/till.ts";
-import type { TillsBySite } from "../domain/reports/report.ts";
+import type { Accounting } from "#accounting.ts";
+import { type Till, tillAccount, tillOf } from "#domain/money/till.ts";
+import type { TillsBySite } from "#domain/reports/report.ts";
 
 /** A till is at the sites that it is limited to, else at those of its terminal's printers, else at its box's. */
 export function sortTillsBySite(

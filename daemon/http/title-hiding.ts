@@ -1,12 +1,12 @@
 // Hides the titles of documents from callers without the permission `titles.see`. Titles are replaced as they
 // leave the state and the ledger, so that no handler can show, search or sort by them.
-import type { Accounting } from "../accounting.ts";
-import type { Core } from "../core.ts";
-import { withHiddenTitle } from "../domain/jobs/hidden-title.ts";
-import type { UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import { type Reach, scopesGrantPermission } from "../domain/access/role-permissions.ts";
-import type { Answer, Query, QueryName } from "../state/queries.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { type Reach, scopesGrantPermission } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import { withHiddenTitle } from "#domain/jobs/hidden-title.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Answer, Query, QueryName } from "#state/queries.ts";
 import type { Principal } from "./caller-authentication.ts";
 import { findReach, isUserInReach } from "./operator-scope.ts";
 

@@ -2,7 +2,7 @@
 // the answer only after they have sent everything, and closing the connection earlier would reset it.
 import type { IncomingMessage } from "node:http";
 import type { FastifyInstance } from "fastify";
-import type { Clock } from "../runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /** A client that sends nothing for this long, or still sends after `maxDiscardMs`, is disconnected. */
 const quietMs = 30_000;

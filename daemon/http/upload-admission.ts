@@ -1,9 +1,9 @@
 // Limits the uploaded files that a box holds at once while it receives or reads them, or they wait their turn.
 import type { IncomingMessage } from "node:http";
-import { sumBy } from "../domain/sum.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
-import { maxUploadBytes } from "../runtime/sheets/sheet-limits.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { maxUploadBytes } from "#runtime/sheets/sheet-limits.ts";
 
 const maxHeldBytes = 6 * maxUploadBytes;
 /** One caller gets half, so that their slow uploads shut nobody else out. */

@@ -1,7 +1,7 @@
 // The interface through which the HTTP server uses the features. `daemon/features.ts` implements it.
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { UserId } from "../domain/ids.ts";
-import type { Language } from "../words/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Language } from "#words/index.ts";
 import type { SessionChecks } from "./cookies-and-csrf.ts";
 import type { HandlerTable } from "./handler.ts";
 import type { Route } from "./route.ts";

@@ -1,5 +1,5 @@
 // Pure helpers that build the attributes of an IPP message and read values from them.
-import { decodeClientText } from "../domain/jobs/client-text.ts";
+import { decodeClientText } from "#domain/jobs/client-text.ts";
 import {
   type Attribute,
   type Group,

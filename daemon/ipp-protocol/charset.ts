@@ -1,6 +1,6 @@
 // Decodes the text values of a request that declares a single-byte charset. The codec leaves text that is not
 // UTF-8 as bytes.
-import { isLegacyCharset } from "../domain/jobs/client-text.ts";
+import { isLegacyCharset } from "#domain/jobs/client-text.ts";
 import { plainText, textOf } from "./build.ts";
 import { type Attribute, type Message, tags, type Value } from "./message.ts";
 

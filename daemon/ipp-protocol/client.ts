@@ -5,8 +5,8 @@
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
-import type { Clock } from "../runtime/clock.ts";
-import { createUnreachableFault, type Fault, isFault, printerFault } from "../runtime/faults.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { createUnreachableFault, type Fault, isFault, printerFault } from "#runtime/faults.ts";
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
 import type { Message } from "./message.ts";

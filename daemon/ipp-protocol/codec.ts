@@ -1,6 +1,6 @@
 // A strict, lossless, incremental parser of IPP messages (RFC 8010 §3). Its input is untrusted, whether a
 // client's request or a printer's response.
-import { assert } from "../domain/bug.ts";
+import { assert } from "#domain/bug.ts";
 import { statuses } from "./codes.ts";
 import { type Group, type LocalText, type Message, tags, type Value } from "./message.ts";
 

@@ -1,6 +1,6 @@
 // Encodes IPP messages (RFC 8010 §3). A value that cannot be encoded without loss is a bug of ours, so it
 // fails an assertion.
-import { assert } from "../domain/bug.ts";
+import { assert } from "#domain/bug.ts";
 import {
   type Attribute,
   type LocalText,

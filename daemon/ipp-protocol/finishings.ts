@@ -1,7 +1,7 @@
 // IPP's values for finishings (such as stapling), orientation and collation (RFC 8011 §5.2, PWG 5100.1).
 // Pure.
-import { type Finish, finishNumbers } from "../domain/jobs/finishings.ts";
-import { type Collation, type Orientation, orientations } from "../domain/jobs/print-options.ts";
+import { type Finish, finishNumbers } from "#domain/jobs/options/finishings.ts";
+import { type Collation, type Orientation, orientations } from "#domain/jobs/options/print-options.ts";
 
 /** The `finishings` value `none`: loose sheets. */
 export const noFinishing = 3;

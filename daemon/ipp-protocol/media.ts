@@ -1,8 +1,9 @@
 // Parses PWG self-describing paper names (PWG 5101.1). They come from printers and clients, so a name that
 // does not parse is dropped.
-import type { SizeRange } from "../domain/jobs/custom-sizes.ts";
-import { bareMediaName, isSizeLimit, millimetresInName } from "../domain/jobs/paper-size.ts";
-import { type PrintOptions, plainPaper } from "../domain/jobs/print-options.ts";
+
+import { type PrintOptions, plainPaper } from "#domain/jobs/options/print-options.ts";
+import type { SizeRange } from "#domain/jobs/paper/custom-sizes.ts";
+import { bareMediaName, isSizeLimit, millimetresInName } from "#domain/jobs/paper/paper-size.ts";
 import { attribute, collection, integer, range } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 

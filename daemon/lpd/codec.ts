@@ -1,6 +1,6 @@
 // Parses the Line Printer Daemon protocol (RFC 1179) as real clients use it: one line per command, and a
 // control file that describes the documents. Pure.
-import { decodeClientText } from "../domain/jobs/client-text.ts";
+import { decodeClientText } from "#domain/jobs/client-text.ts";
 
 export const lpdAck = "\0";
 export const lpdNack = "\x01";

@@ -1,7 +1,7 @@
 // Handles one LPD connection (RFC 1179). CUPS and Windows send the control file first; BSD sends the
 // documents first. Removing jobs is refused, because LPD user names are not authenticated.
-import type { JobId } from "../domain/ids.ts";
-import { readBody } from "../runtime/whole-body.ts";
+import type { JobId } from "#domain/ids.ts";
+import { readBody } from "#runtime/network/whole-body.ts";
 import { lpdAck, lpdNack, parseControlFile, parseLpdCommand, parseLpdSubcommand } from "./codec.ts";
 import { type BufferedDocument, type LpdDocument, ReceivedJobs } from "./received-job.ts";
 import type { LpdConnection } from "./wire.ts";

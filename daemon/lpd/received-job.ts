@@ -1,8 +1,8 @@
 // Collects the files of one LPD job, and submits them in the order of its control file. Consecutive identical
 // files become copies of one document, because SAP sends one file per copy.
 import { createHash } from "node:crypto";
-import { maxTicketCopies } from "../domain/jobs/document.ts";
-import type { JobId } from "../domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
+import { maxTicketCopies } from "#domain/jobs/document.ts";
 import type { ControlFile } from "./codec.ts";
 
 /** A document that waits for its control file, or for the other files of its job. */

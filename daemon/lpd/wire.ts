@@ -1,9 +1,9 @@
 // Reads from an LPD client's socket: a line, a number of bytes, or everything up to the end. An idle or
 // very slow client is disconnected.
 import type { Socket } from "node:net";
-import { decodeClientText } from "../domain/jobs/client-text.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { type PaceLimits, SenderPace } from "../runtime/sender-pace.ts";
+import { decodeClientText } from "#domain/jobs/client-text.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
 
 /** Thrown when the client disconnects, times out or violates the protocol. */
 export class ClientGone extends Error {

@@ -2,34 +2,40 @@
 // which can spend it even while cut off from the cluster. The box requests an allowance when a user with
 // limited credit signs in or sends a job. It gives the allowance back if it goes unused, or if another box
 // asks for it back (a recall).
-import { availableCredit } from "../domain/money/account.ts";
-import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
-import { type Money, money, zero } from "../domain/money/money.ts";
+
 import {
   type Allowance,
   computeAllowanceIncrease,
-  outstandingAllowance,
   computeBudgetAllowanceIncrease,
-} from "../domain/boxes/offline-allowance.ts";
-import { isBudgetAccount, toBudgetName } from "../domain/limits/purse.ts";
-import { computeQuotaAllowanceIncrease, isQuotaAccount } from "../domain/limits/quota.ts";
-import type { Hold } from "../domain/jobs/reservation.ts";
-import type { User } from "../domain/people/user.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import { activityOf } from "../state/activities.ts";
-import { currentBudgetAccount } from "../state/budgets.ts";
-import { computeCurrentCredit } from "../state/current-credit.ts";
-import { type Key, keys, type RecordOf } from "../state/keys.ts";
-import { listLikelyBudgets } from "../state/purse-choice.ts";
-import { quotaAccountAt, quotaAccountOf, quotaLimitsFor, shareLimitOf } from "../state/remaining-quota.ts";
-import type { View } from "../state/transaction-view.ts";
+  outstandingAllowance,
+} from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, BoxId, UserId } from "#domain/ids.ts";
+import type { Hold } from "#domain/jobs/charges/reservation.ts";
+import type { Budget } from "#domain/limits/budget.ts";
+import { isBudgetAccount, toBudgetName } from "#domain/limits/purse.ts";
+import { computeQuotaAllowanceIncrease, isQuotaAccount } from "#domain/limits/quota.ts";
+import { availableCredit } from "#domain/money/account.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import {
+  quotaAccountAt,
+  quotaAccountOf,
+  quotaLimitsFor,
+  shareLimitOf,
+} from "#state/limits/remaining-quota.ts";
+import { activityOf } from "#state/money/activities.ts";
+import { currentBudgetAccount } from "#state/money/budgets.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { listLikelyBudgets } from "#state/money/purse-choice.ts";
+import { type Key, keys, type RecordOf } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { BudgetUse, budgetUseWindowMs } from "./budget-use.ts";
 import { type Copy, type Online, type ReadText, readEpoch } from "./cluster-interface.ts";
 import type { LocalCredit } from "./local-credit.ts";
 import type { LocalExecutor } from "./local-executor.ts";
 import type { Overlay } from "./overlay.ts";
-import type { Budget } from "../domain/limits/budget.ts";
 
 export interface PresenceParts {
   readonly box: BoxId;

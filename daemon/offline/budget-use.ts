@@ -1,10 +1,10 @@
 // Remembers how much of each budget was reserved at this box in the last hours, which decides how much of it is
 // set aside for the box. Kept in memory: after a restart the box begins with the usual amount.
-import type { AccountId } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money/money.ts";
-import { isBudgetAccount } from "../domain/limits/purse.ts";
-import type { Hold } from "../domain/jobs/reservation.ts";
-import { hourMs } from "../domain/time-units.ts";
+import type { AccountId } from "#domain/ids.ts";
+import type { Hold } from "#domain/jobs/charges/reservation.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { hourMs } from "#domain/time-units.ts";
 
 const rememberedHours = 4;
 export const budgetUseWindowMs = rememberedHours * hourMs;

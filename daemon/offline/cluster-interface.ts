@@ -1,10 +1,10 @@
 // What `daemon/offline/` needs from the rest of the box: the local replica of the state, a way to send
 // commands to the cluster, and the function that decides a command's outcome.
-import type { BoxId } from "../domain/ids.ts";
-import type { Command, Outcome } from "../state/commands.ts";
-import type { DecisionOnKeys } from "../state/decide/on-keys.ts";
-import { type Epoch, keys } from "../state/keys.ts";
-import type { Stamp } from "../state/transaction-view.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { DecisionOnKeys } from "#state/decide/on-keys.ts";
+import { type Epoch, keys } from "#state/storage/keys.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
 
 export interface Text {
   readonly value: string;

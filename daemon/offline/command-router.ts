@@ -1,18 +1,18 @@
 // Routes a box's commands to the cluster. If the cluster is unreachable, the box decides them itself, within
 // the credit set aside for it, and writes them to a journal that the cluster books later. Until the whole
 // journal is booked, commands that move money keep going through the journal.
-import { defined } from "../domain/defined.ts";
-import type { AccountId, BoxId, CommandId, JobId, UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../domain/jobs/reservation.ts";
-import type { TillState } from "../domain/money/till.ts";
-import { waitAtMost } from "../runtime/clock.ts";
-import { Fault, isFault } from "../runtime/faults.ts";
-import { type Command, isSignInCommand, type Outcome } from "../state/commands.ts";
-import type { DrainPosition, JournalEntry } from "../state/journal.ts";
-import { keys } from "../state/keys.ts";
+import { defined } from "#domain/defined.ts";
+import type { AccountId, BoxId, CommandId, JobId, UserId } from "#domain/ids.ts";
+import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { TillState } from "#domain/money/till.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { waitAtMost } from "#runtime/clock.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
+import { type Command, isSignInCommand, type Outcome } from "#state/commands.ts";
+import type { DrainPosition, JournalEntry } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { AllowanceKeeper, noWaitingJobs } from "./allowance-keeper.ts";
 import { type KeyChange, type ProposalAnswer, readEpoch } from "./cluster-interface.ts";
 import { declareDead } from "./dead-box-cleanup.ts";
@@ -27,8 +27,8 @@ import { Overlay } from "./overlay.ts";
 import type { OfflineParts, OfflineStatus } from "./parts.ts";
 import { receiptTillOf } from "./receipt-numbers.ts";
 import { reserveInCluster } from "./remote-reservation.ts";
-import type { ReservingParts } from "./reserving-parts.ts";
 import { OwnReplica } from "./replica.ts";
+import type { ReservingParts } from "./reserving-parts.ts";
 import { isRefusedWhileShutOut } from "./shut-out-payments.ts";
 
 /**

@@ -2,13 +2,13 @@
 // that box's offline journal (its epoch). The credit that was reserved or set aside for the box is freed, in
 // batches.
 
-import type { AccountId, BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Allowance } from "../domain/boxes/offline-allowance.ts";
-import { isRefusal, type Refusal } from "../domain/refusal.ts";
-import type { Reservation } from "../domain/jobs/reservation.ts";
-import type { Command, Outcome } from "../state/commands.ts";
-import { keys } from "../state/keys.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, BoxId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { type Copy, readEpoch } from "./cluster-interface.ts";
 
 export interface DeadParts {

@@ -1,12 +1,12 @@
 // Tracks the credit set aside for this box (its allowances), using the box's own journal. What was spent or
 // given back is never read from the replica of the state, which may lag.
 
-import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
-import { type Money, money, zero } from "../domain/money/money.ts";
-import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/boxes/offline-allowance.ts";
-import { isQuotaAccount } from "../domain/limits/quota.ts";
-import type { Hold } from "../domain/jobs/reservation.ts";
-import { type JournalEntry, listMoneySteps, type MoneyStep } from "../state/journal.ts";
+import { type Allowance, type AllowanceUse, noAllowanceUse } from "#domain/boxes/offline-allowance.ts";
+import { type AccountId, type ReservationId, userAccount } from "#domain/ids.ts";
+import type { Hold } from "#domain/jobs/charges/reservation.ts";
+import { isQuotaAccount } from "#domain/limits/quota.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { type JournalEntry, listMoneySteps, type MoneyStep } from "#state/journal.ts";
 
 interface SavedHoldings {
   readonly epoch: number;

@@ -2,7 +2,7 @@
 // journal and the file of payments that await the cluster's answer. These are applied on top of the local
 // replica of the state.
 import { join } from "node:path";
-import type { JournalFact } from "../state/journal.ts";
+import type { JournalFact } from "#state/journal.ts";
 import { Offline } from "./command-router.ts";
 import { Holdings } from "./holdings.ts";
 import { Journal } from "./journal.ts";

@@ -1,7 +1,7 @@
 // File access for the journal. Files are either appended to or replaced whole.
 import { mkdir, open, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
+import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
 
 export interface JournalFiles {
   names(): Promise<readonly string[]>;

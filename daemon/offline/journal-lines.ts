@@ -4,11 +4,11 @@
 import { createHash } from "node:crypto";
 
 /**
- * Encrypts (`seal`) and decrypts (`open`) an entry's text for the disk. The entry's hash covers the plain
+ * Encrypts and decrypts (`open`) an entry's text for the disk. The entry's hash covers the plain
  * text.
  */
 export interface EntryTexts {
-  seal(json: string): string;
+  encrypt(json: string): string;
   open(json: string): string;
 }
 
@@ -56,7 +56,7 @@ export function chainEntries<Fact>(
  */
 const formatLine = ({ hash, ...entry }: Entry<unknown>, group: number, texts?: EntryTexts): string => {
   const text = JSON.stringify(entry);
-  return `{"hash":"${hash}","group":${group},"entry":${texts?.seal(text) ?? text}}\n`;
+  return `{"hash":"${hash}","group":${group},"entry":${texts?.encrypt(text) ?? text}}\n`;
 };
 
 const linePattern = /^\{"hash":"([0-9a-f]{64})","group":(\d+),"entry":(\{.*\})\}$/s;

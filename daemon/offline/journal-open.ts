@@ -1,6 +1,6 @@
 // Reads a journal from its files: finds the durable entries, where to truncate a torn write, and any damage.
-import { defined } from "../domain/defined.ts";
-import type { Log } from "../runtime/log.ts";
+import { defined } from "#domain/defined.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
 import {
   type ChainPosition,

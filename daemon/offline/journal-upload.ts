@@ -1,11 +1,11 @@
 // Uploads the offline journal to the cluster, in order and in batches, as soon as a voting box answers. The
 // upload is retried until then, so it also detects the end of an outage.
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal, isStoreLimitRefusal } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { isFault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import type { DrainPosition, JournalEntry, JournalFact } from "../state/journal.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, isStoreLimitRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { DrainPosition, JournalEntry, JournalFact } from "#state/journal.ts";
 import type { Online } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";

@@ -3,10 +3,10 @@
 // half-written last entry is cut off on opening. After other damage, or a mismatch with the cluster, the
 // journal is quarantined and accepts no more entries.
 
-import { errorMessage } from "../domain/error-message.ts";
-import { Fault, isDiskFull } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import { createSerialQueue } from "../runtime/serial-queue.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { Fault, isDiskFull } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { GrowingFile } from "./journal-files.ts";
 import { type ChainPosition, chainEntries, type Entry, encodeGroup } from "./journal-lines.ts";
 import {

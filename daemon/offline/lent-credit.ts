@@ -1,9 +1,9 @@
 // Sends a command that may need credit which is set aside for individual boxes (their allowances). If
 // necessary, those boxes are first asked to give the credit back. A box that is cut off from the cluster
 // keeps its allowance.
-import { type AccountId, userAccount } from "../domain/ids.ts";
-import { isRefusal, lacksMoney } from "../domain/refusal.ts";
-import { type Command, offlineRuleOf } from "../state/commands.ts";
+import { type AccountId, userAccount } from "#domain/ids.ts";
+import { isRefusal, lacksMoney } from "#domain/refusal.ts";
+import { type Command, offlineRuleOf } from "#state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
 import { recallAllAllowances, recallAllowances } from "./recalls.ts";
 import type { ReservingParts } from "./reserving-parts.ts";

@@ -1,20 +1,21 @@
 // Computes the credit that a user can spend at this box. Credit set aside for other boxes is never available.
 // While this box is cut off from the cluster, it has its allowances, and what the settings and the plan add.
-import { type Account, fundsOf } from "../domain/money/account.ts";
-import { type AccountId, isUserAccount, ownerOf, type UserId } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money/money.ts";
-import type { Allowance } from "../domain/boxes/offline-allowance.ts";
-import { keys } from "../state/keys.ts";
-import type { OfflineContext, ReadText, Text } from "./cluster-interface.ts";
-import type { Holdings } from "./holdings.ts";
-import { type OfflinePolicy, createPlanReader } from "./overdraft-policy.ts";
-import type { OfflineOverdraft } from "./overdraft-usage.ts";
+
 import {
   computePlanRoom,
   computeUnlimitedLeft,
   type LocalFunds,
   toCutOffAccount,
-} from "../domain/boxes/cut-plan.ts";
+} from "#domain/boxes/cut-plan.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import { type AccountId, isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
+import { type Account, fundsOf } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { OfflineContext, ReadText, Text } from "./cluster-interface.ts";
+import type { Holdings } from "./holdings.ts";
+import { createPlanReader, type OfflinePolicy } from "./overdraft-policy.ts";
+import type { OfflineOverdraft } from "./overdraft-usage.ts";
 
 /**
  * The credit set aside for this box, and the overdraft that the box has granted to users while offline. There

@@ -1,25 +1,26 @@
 // Decides commands locally while the box is cut off from the cluster, and produces the facts to write to the
 // offline journal. Each fact records a command's result, so the cluster later books it without deciding the
 // command again.
-import type { Establishment } from "../domain/boxes/establishment.ts";
-import type { Account } from "../domain/money/account.ts";
-import { computeCover } from "../domain/boxes/cut-plan.ts";
-import { defined } from "../domain/defined.ts";
-import { computeSettlement } from "../domain/jobs/final-charge.ts";
-import { type BoxId, reservationId, userAccount } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import { money } from "../domain/money/money.ts";
-import { countingOf, type Printer, type Queue } from "../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse, lacksMoney } from "../domain/refusal.ts";
-import type { Funding, Hold, Reservation, ReservationAnswer } from "../domain/jobs/reservation.ts";
-import type { User } from "../domain/people/user.ts";
-import { type Command, type Outcome, offlineRuleOf } from "../state/commands.ts";
-import type { JournaledWithAmounts, PlainAct } from "../state/decide/command-table.ts";
-import { copierSlicesFrom, featureLevelOf } from "../state/feature-levels.ts";
-import type { JournalFact } from "../state/journal.ts";
-import { keys, type Meta } from "../state/keys.ts";
-import { parseStored } from "../state/long-records.ts";
-import type { Stamp } from "../state/transaction-view.ts";
+
+import { computeCover } from "#domain/boxes/cut-plan.ts";
+import type { Establishment } from "#domain/boxes/establishment.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, reservationId, userAccount } from "#domain/ids.ts";
+import { computeSettlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Funding, Hold, Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Account } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { countingOf, type Printer, type Queue } from "#domain/printers/printing.ts";
+import { isRefusal, lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
+import { type Command, type Outcome, offlineRuleOf } from "#state/commands.ts";
+import type { JournaledWithAmounts, PlainAct } from "#state/decide/command-table.ts";
+import { copierSlicesFrom, featureLevelOf } from "#state/feature-levels.ts";
+import type { JournalFact } from "#state/journal.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
+import { parseStored } from "#state/storage/long-records.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
 import type { Decide, ReadText } from "./cluster-interface.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 

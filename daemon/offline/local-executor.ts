@@ -1,12 +1,12 @@
 // Executes commands in order while the box is cut off from the cluster. Each command is answered once its
 // journal entry is on disk. Queued commands share one disk flush.
-import type { AccountId, BoxId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import { type Money, money } from "../domain/money/money.ts";
-import { refuse } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Command, Outcome } from "../state/commands.ts";
-import type { JournalEntry, JournalFact } from "../state/journal.ts";
+import type { AccountId, BoxId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { JournalEntry, JournalFact } from "#state/journal.ts";
 import { type Copy, type Decide, readEpoch } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";

@@ -1,13 +1,13 @@
 // How much users may spend beyond the credit set aside for this box while it is cut off from the cluster.
 // That is nothing, unless the settings or the plan for a cut allow it.
-import type { Config } from "../../config/index.ts";
-import { currencyUnit, type Money, money } from "../domain/money/money.ts";
-import type { CutOffLimits } from "../domain/boxes/box.ts";
-import { isCoveredByPlan, listSitesOfBox } from "../domain/boxes/cut-plan.ts";
-import type { UserId } from "../domain/ids.ts";
-import type { Unit } from "../domain/people/organisational-unit.ts";
-import { keys } from "../state/keys.ts";
-import { createRecordReader } from "../state/records.ts";
+import type { Config } from "#config/index.ts";
+import type { CutOffLimits } from "#domain/boxes/box.ts";
+import { isCoveredByPlan, listSitesOfBox } from "#domain/boxes/cut-plan.ts";
+import type { UserId } from "#domain/ids.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createRecordReader } from "#state/storage/records.ts";
 import type { OfflineContext } from "./cluster-interface.ts";
 
 export interface OfflinePolicy extends CutOffLimits {

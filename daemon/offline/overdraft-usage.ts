@@ -1,19 +1,13 @@
 // Tracks the overdraft used during the current outage, which the box's policy limits.
 
-import {
-  type AccountId,
-  type ReservationId,
-  userAccount,
-  isUserAccount,
-  type UserId,
-} from "../domain/ids.ts";
-import type { Bill } from "../domain/jobs/final-charge.ts";
-import { type Money, money, zero } from "../domain/money/money.ts";
-import { type Hold, type Reservation, userOfReservation } from "../domain/jobs/reservation.ts";
-import { sumBy, totalAmount } from "../domain/sum.ts";
-import { type JournalFact, listMoneySteps, type MoneyStep } from "../state/journal.ts";
+import type { PlanUse } from "#domain/boxes/cut-plan.ts";
+import { type AccountId, isUserAccount, type ReservationId, type UserId, userAccount } from "#domain/ids.ts";
+import type { Bill } from "#domain/jobs/charges/final-charge.ts";
+import { type Hold, type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { type JournalFact, listMoneySteps, type MoneyStep } from "#state/journal.ts";
 import type { OfflinePolicy } from "./overdraft-policy.ts";
-import type { PlanUse } from "../domain/boxes/cut-plan.ts";
 
 interface OverdraftUse {
   readonly account: AccountId;

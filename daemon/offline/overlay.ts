@@ -1,8 +1,8 @@
 // Shows the state as it will be once the cluster has booked this box's offline journal. The changes of the
 // entries not yet booked are laid over the local replica. Those changes are computed by the same command that
 // later books the entries.
-import { isRefusal } from "../domain/refusal.ts";
-import type { DrainPosition, JournalEntry } from "../state/journal.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { DrainPosition, JournalEntry } from "#state/journal.ts";
 import {
   type KeyChange,
   type OfflineContext,

@@ -1,11 +1,11 @@
 // The dependencies of `daemon/offline/`, and the status that it reports.
 
-import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { Halt } from "../domain/boxes/offline-status.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import type { JournalFact } from "../state/journal.ts";
+import type { Halt } from "#domain/boxes/offline-status.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { JournalFact } from "#state/journal.ts";
 import type { Copy, Decide, Online } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";

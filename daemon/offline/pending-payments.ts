@@ -1,9 +1,9 @@
 // Records each payment on disk before it is sent to a voting box, and keeps it until the answer arrives.
 // Otherwise, after a crash, the box could credit the same payment again offline, and the money could be spent
 // both here and elsewhere.
-import type { CommandId } from "../domain/ids.ts";
-import type { Log } from "../runtime/log.ts";
-import { createSerialQueue } from "../runtime/serial-queue.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { GrowingFile, JournalFiles } from "./journal-files.ts";
 
 const fileName = "asked.txt";
@@ -12,7 +12,7 @@ export class PendingPayments {
   readonly #file: GrowingFile;
   readonly #open: Set<string>;
   #length: number;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   private constructor(file: GrowingFile, open: Set<string>, length: number) {
     this.#length = length;
@@ -55,12 +55,12 @@ export class PendingPayments {
   }
 
   async close(): Promise<void> {
-    await this.#inTurn(async () => undefined); // waits for the writes under way
+    await this.#enqueue(async () => undefined); // waits for the writes under way
     await this.#file.close();
   }
 
   #write(line: string, durable: boolean): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       try {
         await this.#file.write(Buffer.from(line));
         if (durable) await this.#file.sync();

@@ -1,11 +1,11 @@
 // Asks other boxes to give back the credit that a user has set aside for them (allowances), when this box
 // needs that credit. Waits briefly for it to come back.
 
-import type { AccountId, BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { type Allowance, outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
-import { sumBy } from "../domain/sum.ts";
-import type { Clock } from "../runtime/clock.ts";
+import { type Allowance, outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Copy, Online } from "./cluster-interface.ts";
 
 export interface RecallParts {

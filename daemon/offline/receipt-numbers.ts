@@ -1,14 +1,14 @@
 // Reserves each receipt number on this box's disk before the command that issues the receipt goes to a voting
 // box. A request that gets no answer might still succeed, so its number is never given to another receipt,
 // even after a restart. Each till (cash desk) has at most one command in flight.
-import type { TillName } from "../domain/ids.ts";
-import { parseReceiptSequence } from "../domain/money/receipt-numbers.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { createSerialQueue } from "../runtime/serial-queue.ts";
-import type { Command, CommandName } from "../state/commands.ts";
+import type { TillName } from "#domain/ids.ts";
+import { parseReceiptSequence } from "#domain/money/receipt-numbers.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isDiskFull } from "#runtime/faults.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { Command, CommandName } from "#state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
 import type { JournalFiles } from "./journal-files.ts";
-import { isDiskFull } from "../runtime/faults.ts";
 
 const fileName = "receipts.json";
 
@@ -58,7 +58,7 @@ export class ReceiptNumbers {
   readonly #files: JournalFiles;
   readonly #reserved: Map<TillName, ReservedNumber>;
   readonly #turns = new Map<TillName, Promise<unknown>>();
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   private constructor(files: JournalFiles, reserved: Map<TillName, ReservedNumber>) {
     this.#files = files;
@@ -109,6 +109,6 @@ export class ReceiptNumbers {
   async #reserve(till: TillName, reserved: ReservedNumber | undefined): Promise<void> {
     if (reserved) this.#reserved.set(till, reserved);
     else this.#reserved.delete(till);
-    await this.#inTurn(() => this.#files.replace(fileName, JSON.stringify([...this.#reserved])));
+    await this.#enqueue(() => this.#files.replace(fileName, JSON.stringify([...this.#reserved])));
   }
 }

@@ -1,13 +1,13 @@
 // Asks the cluster to reserve credit for printing a job. Attempts to print a job are numbered, and the
 // request carries that number, so that the cluster can refuse a delayed request from an earlier attempt. If
 // the user needs credit that is set aside for boxes, the boxes give it back first.
-import type { AccountId, JobId, UserId } from "../domain/ids.ts";
-import { isHeld, type Job } from "../domain/jobs/job.ts";
-import { payingAccount } from "../domain/limits/purse.ts";
-import { isRefusal, type Refusal, lacksMoney } from "../domain/refusal.ts";
-import type { ReservationAnswer } from "../domain/jobs/reservation.ts";
-import type { Command } from "../state/commands.ts";
-import { keys } from "../state/keys.ts";
+import type { AccountId, JobId, UserId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { payingAccount } from "#domain/limits/purse.ts";
+import { isRefusal, lacksMoney, type Refusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
 import { sendWithOfferedPages } from "./lent-credit.ts";
 import { recallAllowances } from "./recalls.ts";

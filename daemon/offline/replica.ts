@@ -2,9 +2,9 @@
 // booked yet. Accounts show only the credit that can be spent at this box. Local changes get fractional
 // revision numbers just above the replica's, so code that waits for a revision need not know about the
 // journal.
-import type { AccountId } from "../domain/ids.ts";
-import type { Money } from "../domain/money/money.ts";
-import { keys } from "../state/keys.ts";
+import type { AccountId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   type Changes,
   type Copy,

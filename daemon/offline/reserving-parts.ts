@@ -1,6 +1,6 @@
 // What a box needs to send a command that may lack credit or pages which are lent to boxes.
-import type { AccountId, BoxId } from "../domain/ids.ts";
-import type { Clock } from "../runtime/clock.ts";
+import type { AccountId, BoxId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Copy, Decide, Online } from "./cluster-interface.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";

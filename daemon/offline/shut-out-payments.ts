@@ -1,6 +1,6 @@
 // Keeps a box that is shut out of its cluster from taking money that nobody might ever credit.
-import type { Command } from "../state/commands.ts";
-import { keys } from "../state/keys.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { Overlay } from "./overlay.ts";
 import type { OfflineParts } from "./parts.ts";
 

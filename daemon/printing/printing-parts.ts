@@ -1,15 +1,16 @@
 // What the printing components need from their box.
-import type { RecordSecurityEvent } from "../runtime/security-events.ts";
-import type { Config } from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import type { Books } from "../books/index.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import type { Guard } from "../runtime/outgoing/address-guard.ts";
-import type { Random } from "../runtime/random.ts";
-import type { Secrets } from "../runtime/secrets.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { Books } from "#books/index.ts";
+import type { Config } from "#config/index.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import type { Random } from "#runtime/random.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
 import type { HoldTimesDeps } from "./jobs/held-time-counter.ts";
 import type { DocumentPeers, DocumentsDeps } from "./jobs/remote-documents.ts";
 
@@ -40,7 +41,7 @@ export interface PrintingParts {
   readonly books: Pick<Books, "findJob" | "highestNumber">;
   readonly boxKey: Uint8Array;
   readonly verifySecret: Secrets["verifySecret"];
-  readonly unseal: Secrets["unseal"];
+  readonly decrypt: Secrets["decrypt"];
   readonly mac: Secrets["mac"];
   /** Lists the cluster's voting boxes, which hold the ledger. Set only on a box that has no ledger itself. */
   readonly voters?: () => readonly string[];

@@ -1,16 +1,16 @@
 // The periodic work of printing.
 
-import type { Config } from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import type { BoxId, JobId } from "../domain/ids.ts";
-import { firstPartOf } from "../domain/jobs/job-parts.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { hourMs } from "../domain/time-units.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Config } from "#config/index.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { hourMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
 import type { Arrivals } from "./jobs/accepted-jobs.ts";
 import type { Recovery } from "./jobs/crash-recovery.ts";
 import type { DocumentReplicas } from "./jobs/document-replicas.ts";

@@ -1,22 +1,22 @@
 // Builds the printing components that talk to printers, for `start.ts`.
 import { join } from "node:path";
-import type { PrinterName } from "../domain/ids.ts";
-import { type CountRange, countRange, paperOf } from "../domain/printers/lifetime-counter.ts";
-import { deviceOf } from "../domain/printers/printing.ts";
-import type { Guard } from "../runtime/outgoing/address-guard.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { type CountRange, countRange, paperOf } from "#domain/printers/lifetime-counter.ts";
+import { deviceOf } from "#domain/printers/printing.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
 import { withConversion } from "./documents/convert/convert-before-delivery.ts";
 import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
-import { type WatermarkDeps, withWatermarks } from "./documents/convert/watermark-delivery.ts";
+import { type WatermarkDeps, withWatermarks } from "./documents/convert/watermarks/watermark-delivery.ts";
 import { withCopyRounds } from "./jobs/copy-rounds.ts";
 import { createCoverSheets } from "./jobs/cover-sheet.ts";
 import { createDelivery, type Delivery } from "./jobs/delivery.ts";
 import { deliverOriginals } from "./jobs/passthrough-delivery.ts";
 import type { Deliver } from "./jobs/release.ts";
 import { withAccountingCodes } from "./printers/accounting-codes.ts";
-import { openTrust } from "./printers/drivers/certificate-pinning.ts";
 import type { PrinterDevice } from "./printers/drivers/driver-interface.ts";
+import { openTrust } from "./printers/drivers/ipp/certificate-pinning.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { PageCounts } from "./printers/hourly-counter-log.ts";
 import { PrinterMonitor, type PrinterMonitorDeps } from "./printers/printer-monitor.ts";
@@ -54,7 +54,7 @@ async function createMonitor(
   parts: PrintingParts,
   extraParts: Pick<PrinterMonitorDeps, "simulated" | "pages" | "guard">,
 ): Promise<PrinterMonitor> {
-  const { data, box, config, accounting, clock, random, log, unseal } = parts;
+  const { data, box, config, accounting, clock, random, log, decrypt } = parts;
   const trust = await openTrust(join(data, "printer-certificates.json"));
   const { user } = config.snmp;
   const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: deriveSnmpUser(config.snmp) }) };
@@ -70,7 +70,7 @@ async function createMonitor(
     log: log.child("printers"),
     trust,
     snmp,
-    unseal,
+    decrypt,
   });
 }
 
@@ -151,11 +151,11 @@ export const madeFor = (
   delivery: Delivery,
   conversion: Conversion,
   { toPdf, stamp }: WatermarkDeps["inspection"],
-  { accounting, config, log, mac, unseal, zone }: PrintingParts,
+  { accounting, config, log, mac, decrypt, zone }: PrintingParts,
 ): Deliver =>
   deliverOriginals({
     accounting,
-    secrets: { mac, unseal },
+    secrets: { mac, decrypt },
     conversion,
     send: delivery.deliver,
     convert: deliverAsPdf(

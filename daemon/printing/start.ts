@@ -1,16 +1,17 @@
 // Builds and starts the printing components of a box, from intake to delivery. The order matters: what the
 // previous run left behind is recovered before any new job is accepted.
-import { officeLocale } from "./documents/convert/office-locale.ts";
+
 import { join } from "node:path";
-import type { Config } from "../../config/index.ts";
-import type { DocumentFormat } from "../domain/jobs/document.ts";
-import type { JobId } from "../domain/ids.ts";
-import type { FileDigest, Job } from "../domain/jobs/job.ts";
-import type { Guard } from "../runtime/outgoing/address-guard.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import { SignInAttempts } from "../access/sign-in-rate-limit.ts";
-import type { AwayBox } from "../words/away.ts";
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Config } from "#config/index.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { FileDigest, Job } from "#domain/jobs/job.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { AwayBox } from "#words/away.ts";
 import { keepLargePdfsOnDisk } from "./documents/convert/convert-at-release.ts";
+import { officeLocale } from "./documents/convert/office/office-locale.ts";
 import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "./documents/self-test.ts";
 import { countUnreadable } from "./documents/unreadable.ts";
@@ -26,15 +27,15 @@ import { createPagePictures, type PagePictures } from "./jobs/page-pictures.ts";
 import { Pools } from "./jobs/pool-release.ts";
 import { Releases } from "./jobs/release.ts";
 import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
+import { Reprints } from "./jobs/reprints.ts";
+import { SmallWindows } from "./jobs/small-windows.ts";
 import { findHighestJobNumber, recoverSpool } from "./jobs/spool-recovery.ts";
 import { Stops, type StopsDeps } from "./jobs/stop-printing.ts";
-import { SmallWindows } from "./jobs/small-windows.ts";
 import { UnconfirmedPrints } from "./jobs/unconfirmed-prints.ts";
 import { PendingJobDeletions } from "./jobs/undoable-deletion.ts";
 import { refuseWithoutCode } from "./printers/accounting-codes.ts";
 import type { SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import type { PageCounts } from "./printers/hourly-counter-log.ts";
-import { Reprints } from "./jobs/reprints.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
 import type { PrintingParts } from "./printing-parts.ts";
 import { startUpkeep } from "./printing-timers.ts";

@@ -1,6 +1,6 @@
 // A task queue that limits how many tasks run and wait, and rejects further ones as overloaded. It can be
 // paused to yield to other work.
-import { assert } from "../domain/bug.ts";
+import { assert } from "#domain/bug.ts";
 import type { Clock } from "./clock.ts";
 import { Fault } from "./faults.ts";
 

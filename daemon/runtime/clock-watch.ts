@@ -12,11 +12,11 @@ import {
   clockToleranceMs,
   compareClocks,
   judgeClock,
-} from "../domain/boxes/clock-trust.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
+} from "#domain/boxes/clock-trust.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
-import type { Log } from "./log.ts";
+import type { Log } from "./logs/log.ts";
 import { readBootId } from "./machine.ts";
 import { runEvery } from "./periodic-tasks.ts";
 

@@ -1,7 +1,7 @@
 // Computes calendar days in a site's time zone: the date of each, and when it starts.
 
-import type { PlaceCalendar } from "../domain/boxes/place-calendar.ts";
-import { dayMs } from "../domain/time-units.ts";
+import type { PlaceCalendar } from "#domain/boxes/place-calendar.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { parseTimestamp } from "./clock.ts";
 
 /** Daylight-saving changes are multiples of half an hour. */

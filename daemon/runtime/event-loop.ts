@@ -1,5 +1,5 @@
 // Lets other work run during a long task on the main thread.
-import { type LongWork, mapInSteps } from "../domain/long-work.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { systemClock } from "./clock.ts";
 import { holdHeapGrowth } from "./memory.ts";
 import { WorkPause } from "./work-pause.ts";

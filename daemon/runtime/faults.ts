@@ -1,6 +1,6 @@
 // Faults are external failures (disk, network, devices), thrown with a code and a retry hint. Their
-// user-facing texts are in `daemon/words/faults.ts`.
-import type { FaultCode } from "../domain/fault-code.ts";
+// user-facing texts are in `daemon/words/problems/faults.ts`.
+import type { FaultCode } from "#domain/fault-code.ts";
 
 /**
  * Specific printer failures, shown to users alongside the printer's own state reasons. Their texts are in

@@ -1,7 +1,7 @@
 // Writes small files atomically, so that after a crash a reader finds either the old or the new content.
 import { mkdir, open, rename, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { errorMessage } from "../domain/error-message.ts";
+import { errorMessage } from "#domain/error-message.ts";
 import { Fault } from "./faults.ts";
 
 /** Replaces a file as a whole, readable by its owner only. Durable when it resolves. */

@@ -1,7 +1,7 @@
 // Runs periodic tasks. Runs never overlap, and errors are logged instead of thrown.
 import { channel } from "node:diagnostics_channel";
 import type { Clock } from "./clock.ts";
-import type { Log } from "./log.ts";
+import type { Log } from "./logs/log.ts";
 
 export interface ScheduledTask {
   /** Runs the task now, or joins the current run. */

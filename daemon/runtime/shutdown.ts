@@ -1,7 +1,7 @@
 // Orderly shutdown: components stop in reverse order of starting, each with a timeout so that none can block
 // the exit.
 import type { Clock } from "./clock.ts";
-import type { Log } from "./log.ts";
+import type { Log } from "./logs/log.ts";
 
 export interface Shutdown {
   /** Registers a component. It is stopped before all that were added earlier. */

@@ -1,12 +1,12 @@
 // Compares the boxes' own values of the site's settings: the site takes those on which they agree, and the
 // others are differences that somebody has to settle.
-import { isSameSettingValue } from "../../config/index.ts";
-import type { BoxRecord } from "../domain/boxes/box.ts";
-import { fileLayerOf, type SettingsLayer } from "../domain/boxes/stored-settings.ts";
-import type { Sealing } from "../runtime/text-encryption.ts";
-import type { AgreedSetting, NeedlessOverrides } from "../state/decide/boxes/settings.ts";
+import { isSameSettingValue } from "#config/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { fileLayerOf, type SettingsLayer } from "#domain/boxes/stored-settings.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
+import type { AgreedSetting, NeedlessOverrides } from "#state/decide/boxes/settings.ts";
 import { isUsedByObserver, openSetting } from "./setting-secrets.ts";
-import { families, type FoundSetting, type SettingsInState, siteSettings } from "./settings-in-state.ts";
+import { type FoundSetting, families, type SettingsInState, siteSettings } from "./settings-in-state.ts";
 
 export interface SettingDifference {
   readonly box: BoxRecord;
@@ -18,7 +18,7 @@ type IsSame = (one: FoundSetting, other: FoundSetting | undefined) => boolean;
 
 /** An observer cannot read secrets, and so takes any two for the same. */
 const createComparison =
-  (state: SettingsInState, key: Sealing): IsSame =>
+  (state: SettingsInState, key: TextCipher): IsSame =>
   (one, other) =>
     one.isSealed === other?.isSealed &&
     isSameSettingValue(one.name, openSetting(state, key, one), other && openSetting(state, key, other));
@@ -27,7 +27,7 @@ const createComparison =
  * Compares values for a result that goes into the state, which observers read. An observer could test guesses that
  * way, so its secret never equals one that it is not given. The comparison at the upgrade happens once, and is exact.
  */
-function createPublicComparison(state: SettingsInState, key: Sealing): IsSame {
+function createPublicComparison(state: SettingsInState, key: TextCipher): IsSame {
   const isSame = createComparison(state, key);
   if (!state.head.isCompared) return isSame;
   const ofObservers = new Set<SettingsLayer>(
@@ -40,7 +40,7 @@ function createPublicComparison(state: SettingsInState, key: Sealing): IsSame {
   return (one, other) => !(other && (mayBeGuess(one, other) || mayBeGuess(other, one))) && isSame(one, other);
 }
 
-export function listDifferences(state: SettingsInState, key: Sealing): SettingDifference[] {
+export function listDifferences(state: SettingsInState, key: TextCipher): SettingDifference[] {
   if (!state.head.isCompared) return [];
   const [isSameHere, isSameInPublic] = [createComparison(state, key), createPublicComparison(state, key)];
   return state.members.flatMap((box) =>
@@ -54,7 +54,10 @@ export function listDifferences(state: SettingsInState, key: Sealing): SettingDi
 }
 
 /** Finds a box whose overrides of a whole family equal the site's values. Only a voter can compare secrets. */
-export function findNeedlessOverrides(state: SettingsInState, key: Sealing): NeedlessOverrides | undefined {
+export function findNeedlessOverrides(
+  state: SettingsInState,
+  key: TextCipher,
+): NeedlessOverrides | undefined {
   const isSame = createPublicComparison(state, key);
   for (const { id } of state.members) {
     const settings = families
@@ -67,7 +70,7 @@ export function findNeedlessOverrides(state: SettingsInState, key: Sealing): Nee
 }
 
 /** Lists what the site should take or drop. Returns undefined while a box has yet to say what it has. */
-export function listAgreed(state: SettingsInState, key: Sealing): AgreedSetting[] | undefined {
+export function listAgreed(state: SettingsInState, key: TextCipher): AgreedSetting[] | undefined {
   const { members, head } = state;
   if (!head.isCompared && members.some(({ id }) => !state.reportOf(id))) return undefined;
   const isSame = createPublicComparison(state, key);

@@ -1,6 +1,6 @@
 // Finds the values that somebody edited by hand in a box's own settings file. A value can also differ from the
 // replicated state just because the box was off when it changed there.
-import { isSameSettingValue } from "../../config/index.ts";
+import { isSameSettingValue } from "#config/index.ts";
 import { checksumOf } from "./own-values.ts";
 import type { ReceivingParts } from "./receiving.ts";
 import { openSetting } from "./setting-secrets.ts";

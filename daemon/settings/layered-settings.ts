@@ -3,6 +3,7 @@
 // The own file holds the local settings, and a copy of those in the replicated state (`shared-settings.ts`).
 import assert from "node:assert";
 import { basename, join } from "node:path";
+import type { Accounting } from "#accounting.ts";
 import {
   type Config,
   type ConfigProblem,
@@ -19,32 +20,31 @@ import {
   type Setting,
   type SettingsFile,
   settings,
-} from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { Fault } from "../runtime/faults.ts";
-import { createSerialQueue } from "../runtime/serial-queue.ts";
+} from "#config/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
+import { Fault } from "#runtime/faults.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import {
-  withChanges,
   listChanged,
   listSettingsFiles,
   parseValues,
   setIn,
   settingIn,
+  withChanges,
   withFormer,
 } from "./own-values.ts";
+import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
 import {
+  encryptStoredSettings,
   ownSettingsFileName,
   readOptional,
   readOwnSettings,
-  sealStoredSettings,
   unreadableFault,
   writeOwnSettings,
 } from "./settings-file.ts";
-import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
-import { finishInTurns, yieldToEventLoop } from "../runtime/event-loop.ts";
 
 /** The listen addresses that can be given as command-line flags. */
 export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
@@ -179,7 +179,7 @@ export class BoxSettings {
   #listed: { readonly of: LayeredConfig; readonly states: readonly SettingState[] } | undefined;
   #sharing: Sharing | undefined;
   #isClosed = false;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
 
   constructor(
@@ -278,7 +278,7 @@ export class BoxSettings {
 
   /** Changes only this box's own file. */
   changeOwn(request: SettingsChange): Promise<SettingsRefusal | undefined> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const checked = await this.check(request);
       return isRefusal(checked) ? checked : void (await this.#store(checked, false));
     });
@@ -286,7 +286,7 @@ export class BoxSettings {
 
   /** Replaces the box's own file, or returns why the box could not work with that content. */
   replaceOwn(own: OwnSettings, isStarting: boolean): Promise<readonly SettingProblem[]> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const next = await this.#load(own, isStarting ? undefined : this.config);
       if (!("loaded" in next)) return next;
       // A password in the --config file stays with its server.
@@ -301,12 +301,12 @@ export class BoxSettings {
   /** Stops writing received settings to the file, which the next start of the box may already be reading. */
   close(): Promise<void> {
     this.#isClosed = true;
-    return this.#inTurn(async () => undefined);
+    return this.#enqueue(async () => undefined);
   }
 
   /** Encrypts the secrets in the box's own file, now and at every later change. */
-  sealSecrets(): Promise<void> {
-    return this.#inTurn(() => sealStoredSettings(this.#sources.data));
+  encryptSecrets(): Promise<void> {
+    return this.#enqueue(() => encryptStoredSettings(this.#sources.data));
   }
 
   /** Empties the name in each record of who changed a setting for which `isErased` is true. */
@@ -320,7 +320,7 @@ export class BoxSettings {
         ]),
       ),
     });
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const before = this.own;
       if (!Object.values(before.changed).some(({ by, at }) => isErased(by, at))) return;
       const text = formatOwnSettings(forget(before));

@@ -9,8 +9,8 @@ import {
   parseTypedValueInSteps,
   type SettingsFile,
   settings,
-} from "../../config/index.ts";
-import type { LongWork } from "../domain/long-work.ts";
+} from "#config/index.ts";
+import type { LongWork } from "#domain/long-work.ts";
 import { ownSettingsFileName } from "./settings-file.ts";
 
 /** Records who changed the named settings. One that was waiting to be sent to the state still waits. */

@@ -1,21 +1,21 @@
 // Brings a box's own settings file up to date with the replicated state. The box keeps the former value of
 // whatever it cannot take.
 import { isDeepStrictEqual } from "node:util";
-import { isSameSettingValue, type OwnSettings } from "../../config/index.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Sealing } from "../runtime/text-encryption.ts";
+import { isSameSettingValue, type OwnSettings } from "#config/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
 import type { BoxSettings } from "./layered-settings.ts";
 import { checksumOf } from "./own-values.ts";
-import { type HandedSecrets, isUsedByObserver, openSetting, unsealValue } from "./setting-secrets.ts";
-import { familyOf, type FoundSetting, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
+import { decryptValue, type HandedSecrets, isUsedByObserver, openSetting } from "./setting-secrets.ts";
+import { type FoundSetting, familyOf, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
 import { buildServerModel, findCulprits, isOfServer, listNotMeantFor } from "./settings-model.ts";
 
 export interface ReceivingParts {
   readonly box: BoxId;
   readonly isObserver: boolean;
   readonly settings: BoxSettings;
-  readonly secrets: Sealing;
+  readonly secrets: TextCipher;
   /** Asks a voter for the secrets that this box uses. Returns none if no voter answers. */
   readonly fetchSecrets: () => Promise<HandedSecrets>;
   /** The ledger's currency, once money has moved. */
@@ -113,7 +113,7 @@ async function listIncoming(parts: ReceivingParts, state: SettingsInState): Prom
       openSetting(state, secrets, found) ?? (isOfChange(own.changed[name]) ? own.values[name] : undefined);
     if (known !== undefined) return known;
     handed ??= await parts.fetchSecrets();
-    return isOfChange(handed[name]) ? unsealValue(secrets, handed[name]?.sealed) : undefined;
+    return isOfChange(handed[name]) ? decryptValue(secrets, handed[name]?.sealed) : undefined;
   };
   const incoming: Incoming[] = [];
   for (const setting of sharedSettings) {

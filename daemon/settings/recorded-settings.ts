@@ -4,16 +4,17 @@
 // `shared-settings.ts` cannot replace this. It stores nothing below feature level 4, where older boxes read these
 // records. And it stores values as they were typed, without defaults, which decisions cannot interpret because
 // they do not know the schema in `config/`. From level 4 a change goes there first, and these records follow it.
-import type { Config } from "../../config/index.ts";
-import type { BoxAccounting } from "../accounting.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { currencyUnit, money } from "../domain/money/money.ts";
-import { isRefusal, type Refusal } from "../domain/refusal.ts";
-import type { NoticeDefaults, NoticeEvent } from "../domain/reports/user-notification.ts";
+
+import type { BoxAccounting } from "#accounting.ts";
+import type { Config } from "#config/index.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { currencyUnit, money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { NoticeDefaults, NoticeEvent } from "#domain/reports/user-notification.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { BoxSettings } from "./layered-settings.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
 
 export interface SettingsRecord {
   readonly accounting: Pick<BoxAccounting, "query" | "execute">;

@@ -1,14 +1,10 @@
 // Keeps the passwords among a box's settings with the servers that they were typed for, and the
 // secret for OAuth with its application, servers and mailboxes.
-import { type Config, parseLibraryUrl } from "../../config/index.ts";
-import {
-  hostDestination,
-  maySendSecret,
-  type SecretDestination,
-} from "../domain/access/secret-destination.ts";
-import { findMailbox, listMailServers, type MailAccount } from "../runtime/mail/mail-accounts.ts";
-import { providerServers } from "../runtime/mail/mail-providers.ts";
-import { proxyAddressOf } from "../runtime/outgoing/proxy-routing.ts";
+import { type Config, parseLibraryUrl } from "#config/index.ts";
+import { hostDestination, maySendSecret, type SecretDestination } from "#domain/access/secret-destination.ts";
+import { findMailbox, listMailServers, type MailAccount } from "#runtime/mail/mail-accounts.ts";
+import { providerServers } from "#runtime/mail/mail-providers.ts";
+import { proxyAddressOf } from "#runtime/outgoing/proxy-routing.ts";
 
 type ServerSettings = Pick<Config["mailToPrint"], "server" | "port" | "encryption" | "password">;
 

@@ -1,17 +1,17 @@
-// Seals the secrets among the shared settings. Only voters store them; an observer asks for those that are listed for it.
-import type { Setting } from "../../config/index.ts";
-import { fileLayerOf, type StoredSetting } from "../domain/boxes/stored-settings.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { maskUrlCredentials } from "../runtime/log.ts";
-import type { Sealing } from "../runtime/text-encryption.ts";
-import type { SettingWrite } from "../state/decide/boxes/settings.ts";
-import { listedSecretsFrom } from "../state/feature-levels.ts";
+// Encrypts the secrets among the shared settings. Only voters store them; an observer asks for those that are listed for it.
+import type { Setting } from "#config/index.ts";
+import { fileLayerOf, type StoredSetting } from "#domain/boxes/stored-settings.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
+import { maskUrlCredentials } from "#runtime/logs/log.ts";
+import type { SettingWrite } from "#state/decide/boxes/settings.ts";
+import { listedSecretsFrom } from "#state/feature-levels.ts";
 import { libraryPassword, oauthSecret } from "./server-passwords.ts";
 import { holdsSecret } from "./settings-file.ts";
 import { type FoundSetting, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
 
-/** Sealed values by setting, each with the change that it belongs to. */
+/** Encrypted values by setting, each with the change that it belongs to. */
 export type HandedSecrets = Readonly<
   Record<string, Pick<StoredSetting, "revision" | "at"> & { readonly sealed: string }>
 >;
@@ -22,22 +22,22 @@ export const certificateSetting = "certificate";
 export const siteCertificateSetting = "certificate.site";
 export const acmeAccountSetting = "certificate.account";
 
-/** Prepares a value for the state. A secret is sealed; an address with a password also gets a masked copy. */
-export function toSettingWrite(setting: Setting, value: unknown, key: Sealing): SettingWrite {
+/** Prepares a value for the state. A secret is encrypted; an address with a password also gets a masked copy. */
+export function toSettingWrite(setting: Setting, value: unknown, key: TextCipher): SettingWrite {
   if (value === undefined || !holdsSecret(value, setting))
     return { setting: setting.name, ...defined({ value }) };
   const shown = setting.secret ? {} : { value: maskUrlCredentials(String(value)) };
-  return { setting: setting.name, ...shown, sealed: key.seal(JSON.stringify(value)) };
+  return { setting: setting.name, ...shown, sealed: key.encrypt(JSON.stringify(value)) };
 }
 
-export function unsealValue(key: Sealing, sealed: string | undefined): unknown {
-  const json = sealed && key.unseal(sealed);
+export function decryptValue(key: TextCipher, sealed: string | undefined): unknown {
+  const json = sealed && key.decrypt(sealed);
   return json ? JSON.parse(json) : undefined;
 }
 
 /** Returns a stored value, or undefined for a secret that this box cannot read. */
-export const openSetting = (state: SettingsInState, key: Sealing, found: FoundSetting): unknown =>
-  found.isSealed ? unsealValue(key, state.sealedOf(found)) : found.value;
+export const openSetting = (state: SettingsInState, key: TextCipher, found: FoundSetting): unknown =>
+  found.isSealed ? decryptValue(key, state.ciphertextOf(found)) : found.value;
 
 /** Says whether an observer gets a stored value. It gets a secret only if the setting's `holders` say so. */
 export function isUsedByObserver(state: SettingsInState, { name, layer, isSealed }: FoundSetting): boolean {
@@ -62,7 +62,7 @@ export const listSecretsFor = (state: SettingsInState, box: BoxId): HandedSecret
     [...sharedSettings.map(({ name }) => name), certificateSetting, siteCertificateSetting].flatMap(
       (name) => {
         const found = state.find(fileLayerOf(box), name) ? undefined : state.resolve(box, name);
-        const sealed = found?.isSealed && isUsedByObserver(state, found) && state.sealedOf(found);
+        const sealed = found?.isSealed && isUsedByObserver(state, found) && state.ciphertextOf(found);
         return sealed ? [[name, { revision: found.revision, at: found.at, sealed }]] : [];
       },
     ),

@@ -4,14 +4,14 @@ import { readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { type Document, isNode } from "yaml";
-import { expandYaml, parseYaml, parseYamlInSteps, type Setting, settings } from "../../config/index.ts";
-import { finishInTurns } from "../runtime/event-loop.ts";
-import { Fault } from "../runtime/faults.ts";
-import { ensureFileKey, loadFileKey } from "../runtime/file-key.ts";
-import { replaceFile } from "../runtime/files.ts";
-import { stripUrlCredentials } from "../runtime/log.ts";
-import { decodeText } from "../runtime/text.ts";
-import type { Sealing } from "../runtime/text-encryption.ts";
+import { expandYaml, parseYaml, parseYamlInSteps, type Setting, settings } from "#config/index.ts";
+import { ensureFileKey, loadFileKey } from "#runtime/crypto/file-key.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { Fault } from "#runtime/faults.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { decodeText } from "#runtime/text.ts";
 
 /** Name of the box's own settings file, in the data directory. */
 export const ownSettingsFileName = "settings.yaml";
@@ -32,29 +32,29 @@ export async function readOwnSettings(data: string): Promise<OwnSettingsFile> {
   const unreadable: string[] = [];
   const text = await editSettings(stored, (value, { name }) => {
     if (!isSealed(value)) return value;
-    const json = key?.unseal(value.sealed);
+    const json = key?.decrypt(value.sealed);
     if (json === undefined) unreadable.push(name);
     return json === undefined ? undefined : JSON.parse(json);
   });
   return { text, unreadable };
 }
 
-/** Replaces the file. Secrets are encrypted, unless `sealStoredSettings` has never run on this box. */
+/** Replaces the file. Secrets are encrypted, unless `encryptStoredSettings` has never run on this box. */
 export async function writeOwnSettings(data: string, text: string): Promise<void> {
   const key = await loadFileKey(data);
-  await replaceFile(join(data, ownSettingsFileName), key ? await sealSecrets(text, key) : text);
+  await replaceFile(join(data, ownSettingsFileName), key ? await encryptSecrets(text, key) : text);
 }
 
 /**
  * Encrypts the secrets that the settings files hold in plain text, as older versions and people write them.
  * Older versions cannot read the result.
  */
-export async function sealStoredSettings(data: string): Promise<void> {
+export async function encryptStoredSettings(data: string): Promise<void> {
   await ensureFileKey(data);
   const key = await loadFileKey(data);
   for (const name of [ownSettingsFileName, refusedSettingsFileName]) {
     const text = await readOptional(join(data, name));
-    const sealed = key && text && (await sealSecrets(text, key));
+    const sealed = key && text && (await encryptSecrets(text, key));
     if (sealed && sealed !== text) await replaceFile(join(data, name), sealed);
   }
 }
@@ -124,9 +124,9 @@ const isSealed = (value: unknown): value is { readonly sealed: string } =>
 export const holdsSecret = (value: unknown, { secret }: Setting): boolean =>
   secret ? value !== "" : typeof value === "string" && stripUrlCredentials(value) !== value;
 
-const sealSecrets = (text: string, key: Sealing): Promise<string> =>
+const encryptSecrets = (text: string, key: TextCipher): Promise<string> =>
   editSettings(text, (value, setting) =>
-    !isSealed(value) && holdsSecret(value, setting) ? { sealed: key.seal(JSON.stringify(value)) } : value,
+    !isSealed(value) && holdsSecret(value, setting) ? { sealed: key.encrypt(JSON.stringify(value)) } : value,
   );
 
 /**

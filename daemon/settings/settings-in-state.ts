@@ -1,8 +1,8 @@
 // Reads the settings of the replicated state, and says which stored value holds at which box.
 // At a box, its --config file comes first, then its overrides of site settings, then the site's values.
-import { type Setting, settings } from "../../config/index.ts";
-import { withDistinctNames } from "../domain/boxes/box-names.ts";
-import type { BoxRecord } from "../domain/boxes/box.ts";
+import { type Setting, settings } from "#config/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { withDistinctNames } from "#domain/boxes/box-names.ts";
 import {
   fileLayerOf,
   type SettingsHead,
@@ -10,11 +10,11 @@ import {
   type SettingsReport,
   type StoredSetting,
   type StoredSettings,
-} from "../domain/boxes/stored-settings.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { featureLevelOf } from "../state/feature-levels.ts";
-import { keys } from "../state/keys.ts";
-import type { StateReader } from "../state/reader.ts";
+} from "#domain/boxes/stored-settings.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { featureLevelOf } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 
 export const sharedSettings: readonly Setting[] = settings.filter(({ scope }) => scope !== "local");
 export const siteSettings: readonly Setting[] = settings.filter(({ scope }) => scope === "site");
@@ -79,7 +79,7 @@ export class SettingsInState {
   }
 
   /** Returns the encrypted value of a secret. Observers do not store these, and get undefined. */
-  sealedOf({ layer, name }: FoundSetting): string | undefined {
+  ciphertextOf({ layer, name }: FoundSetting): string | undefined {
     return this.#records.get(keys.settingSecrets(layer))?.[name];
   }
 

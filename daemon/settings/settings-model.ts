@@ -1,12 +1,12 @@
 // Builds settings in memory from stored values, to show another box's settings or to try a change. A secret is
 // replaced with its example.
 import { parse } from "yaml";
-import { type Config, formatOwnSettings, loadLayersInSteps } from "../../config/index.ts";
-import { finishInTurns } from "../runtime/event-loop.ts";
+import { type Config, formatOwnSettings, loadLayersInSteps } from "#config/index.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { BoxSettings, type SettingProblem, type SettingsSources } from "./layered-settings.ts";
 import { listSettingsFiles } from "./own-values.ts";
 import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
-import { familyOf, type FoundSetting, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
+import { type FoundSetting, familyOf, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
 
 type FindSetting = (name: string) => FoundSetting | undefined;
 

@@ -1,14 +1,14 @@
 // Turns a change of settings, or the choice of one box's values, into what the replicated state is to write.
-import { formatSettingValue, type OwnSettings, type Setting } from "../../config/index.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { stripUrlCredentials } from "../runtime/log.ts";
-import type { Sealing } from "../runtime/text-encryption.ts";
-import type { SettingWrite } from "../state/decide/boxes/settings.ts";
+import { formatSettingValue, type OwnSettings, type Setting } from "#config/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import type { SettingWrite } from "#state/decide/boxes/settings.ts";
 import type { BoxSettings, SettingsChange, SettingsRefusal } from "./layered-settings.ts";
 import { toSettingWrite } from "./setting-secrets.ts";
-import { familyOf, type FoundSetting, type SettingsInState, siteSettings } from "./settings-in-state.ts";
+import { type FoundSetting, familyOf, type SettingsInState, siteSettings } from "./settings-in-state.ts";
 import { buildServerModel, isOfServer, listNotMeantFor } from "./settings-model.ts";
 
 export interface SharedWrites {
@@ -23,10 +23,10 @@ interface Target {
   readonly settings: BoxSettings;
 }
 
-/** Validates a change as the target box would, and seals its secrets. Local settings are left out. */
+/** Validates a change as the target box would, and encrypts its secrets. Local settings are left out. */
 export async function planChange(
   state: SettingsInState,
-  key: Sealing,
+  key: TextCipher,
   { box, settings }: Target,
   request: SettingsChange,
 ): Promise<SharedWrites | SettingsRefusal> {
@@ -68,7 +68,7 @@ const asOverride = (write: SettingWrite): SettingWrite => ({ ...write, isOverrid
  */
 export function planUnsent(
   state: SettingsInState,
-  key: Sealing,
+  key: TextCipher,
   { box, settings }: Target,
   names: readonly string[],
 ): SharedWrites {

@@ -1,28 +1,28 @@
 // Keeps a box's settings in step with the replicated state: sends changes there, takes what changed, and reports
 // which settings this box could not take or needs a restart for.
 import { isDeepStrictEqual } from "node:util";
-import { isSameSettingValue, liveSettingNames, settings as allSettings } from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import type { Actor } from "../domain/access/actor.ts";
-import { fileLayerOf, type SettingsReport } from "../domain/boxes/stored-settings.ts";
-import { defined } from "../domain/defined.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { isFault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import { createSerialQueue } from "../runtime/serial-queue.ts";
-import type { ReportedSetting } from "../state/decide/boxes/settings.ts";
-import { hasLevel, sharedSettingsFrom } from "../state/feature-levels.ts";
-import { keys } from "../state/keys.ts";
-import type { StateReader } from "../state/reader.ts";
-import { createRecordReader, type ReadableKeys } from "../state/records.ts";
+import type { Accounting } from "#accounting.ts";
+import { settings as allSettings, isSameSettingValue, liveSettingNames } from "#config/index.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { fileLayerOf, type SettingsReport } from "#domain/boxes/stored-settings.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { ReportedSetting } from "#state/decide/boxes/settings.ts";
+import { hasLevel, sharedSettingsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { createRecordReader, type ReadableKeys } from "#state/storage/records.ts";
 import { findNeedlessOverrides, listAgreed, listDifferences, type SettingDifference } from "./agreement.ts";
 import { listHandEdits } from "./hand-edits.ts";
 import type { BoxSettings, SettingsChange, SettingsRefusal } from "./layered-settings.ts";
-import { receiveSettings, type ReceivingParts } from "./receiving.ts";
+import { type ReceivingParts, receiveSettings } from "./receiving.ts";
 import { findNoticeValue } from "./recorded-settings.ts";
-import { isRestartDueFor } from "./restart-turns.ts";
+import { isRestartDueFor } from "./restart-order.ts";
 import { openSetting, toSettingWrite } from "./setting-secrets.ts";
 import {
   type FoundSetting,
@@ -51,7 +51,7 @@ const retry = { times: 3, afterMs: 200 } as const;
 export class SharedSettings {
   readonly #parts: SharedParts;
   readonly #records: Pick<StateReader, "get" | "scan">;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #read: { readonly revision: number; readonly state: SettingsInState } | undefined;
   #startedWith = 0;
   #refused: readonly string[] = [];
@@ -87,8 +87,8 @@ export class SharedSettings {
     return (isUnsent && !this.state.worksAlone(box)) || this.state.findOverride(box, name) !== undefined;
   }
 
-  async fetchSealed(found: FoundSetting): Promise<string | undefined> {
-    if (!this.#parts.isObserver) return this.state.sealedOf(found);
+  async fetchEncrypted(found: FoundSetting): Promise<string | undefined> {
+    if (!this.#parts.isObserver) return this.state.ciphertextOf(found);
     const handed = (await this.#parts.fetchSecrets())[found.name];
     return handed?.revision === found.revision ? handed.sealed : undefined;
   }
@@ -125,7 +125,7 @@ export class SharedSettings {
 
   /** Applies the shared settings at this box, and reports the result. Returns false if it must be retried. */
   synchronize(): Promise<boolean> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (!this.isOn) return true;
       const isComplete = await this.#receive();
       const refusal = (await this.#report()) ?? (await this.#agree());
@@ -143,7 +143,7 @@ export class SharedSettings {
     const local = Object.entries(values).filter(([name]) =>
       allSettings.some((each) => each.name === name && each.scope === "local"),
     );
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (box !== here && local[0]) return refuse("setting-local", { setting: local[0][0] });
       if (local.length < Object.keys(values).length) {
         const refusal = await this.#write({ ...request, box }, async (state) =>
@@ -167,7 +167,7 @@ export class SharedSettings {
     setting: string,
     request: Pick<SettingsChange, "box" | "by" | "accounting">,
   ): Promise<Refusal | undefined> {
-    return this.#inTurn(() => this.#write(request, (state) => planChoice(state, setting, request.box)));
+    return this.#enqueue(() => this.#write(request, (state) => planChoice(state, setting, request.box)));
   }
 
   /** A box has no currency of its own, and an observer has no say in the messages to people. */

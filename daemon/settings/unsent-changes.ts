@@ -1,7 +1,7 @@
 // Tracks the values in a box's own settings file that the replicated state does not have yet: changes during a
 // cut or by an observer's token, edits by hand, and what a joining box had. The mark is in the file, so it
 // outlasts a restart.
-import { isSameSettingValue, type OwnSettings } from "../../config/index.ts";
+import { isSameSettingValue, type OwnSettings } from "#config/index.ts";
 import type { ReceivingParts } from "./receiving.ts";
 import { isUsedByObserver, openSetting } from "./setting-secrets.ts";
 import { familyOf, type SettingsInState, sharedSettings, siteSettings } from "./settings-in-state.ts";

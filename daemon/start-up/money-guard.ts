@@ -1,11 +1,11 @@
 // Refuses people's money at a box whose ledger is damaged or whose disk is full. What a device has taken, a box
 // books in its own name, and tries until it succeeds.
-import type { Propose } from "../boxes/engine.ts";
-import type { EngineAccess } from "../boxes/offline-adapter.ts";
-import { refuse } from "../domain/refusal.ts";
-import { Fault, isDiskFull } from "../runtime/faults.ts";
-import { type Command, movesMoney } from "../state/commands.ts";
-import { keys } from "../state/keys.ts";
+import type { Propose } from "#boxes/engine.ts";
+import type { EngineAccess } from "#boxes/offline-adapter.ts";
+import { refuse } from "#domain/refusal.ts";
+import { Fault, isDiskFull } from "#runtime/faults.ts";
+import { type Command, movesMoney } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 
 export function guardMoney({ propose, replica, offline }: EngineAccess, isDamaged: () => boolean): Propose {
   // A repeat passes, since its money may be booked already.

@@ -1,50 +1,51 @@
 // Opens the core of a box for `daemon/box.ts`, and registers each part for the shutdown.
-import type { Config } from "../../config/index.ts";
-import { assertSameCurrency, assertStoreNotLost, identifyBox, type MoneyMovement } from "../boxes/box-id.ts";
-import { openEngine } from "../boxes/engine-start.ts";
-import type { BudgetOwner } from "../domain/limits/purse.ts";
-import { ProxyWatch } from "../runtime/proxy-watch.ts";
+
 import { join } from "node:path";
-import about from "../../package.json" with { type: "json" };
-import { type Accounting, BoxAccounting } from "../accounting.ts";
-import { anonymizeActionId } from "../books/index.ts";
-import { createLedgerReader } from "../books/ledger-reader.ts";
-import { LedgerReader } from "../books/reading.ts";
-import type { Decide, Engine } from "../boxes/engine.ts";
-import { startLedgerReplication } from "../boxes/ledger-replication-timer.ts";
-import { followOtherClocks } from "../boxes/other-clocks.ts";
-import { createCutOffStatus, type EngineAccess, openEngineAccess } from "../boxes/offline-adapter.ts";
-import { createTitleTexts, type TitleTexts, withOpenTitles } from "../boxes/title-encryption.ts";
-import { keys } from "../state/keys.ts";
-import { createRecordReader } from "../state/records.ts";
-import { createClockCheck, skewOf } from "../upkeep/clock-check.ts";
-import type { StartupCore } from "../core.ts";
-import type { BoxId, UserId } from "../domain/ids.ts";
-import type { BoxSettings } from "../settings/layered-settings.ts";
-import { startLedgerMaintenance } from "../upkeep/maintenance.ts";
+import { recordRefusedCommand } from "#access/refusal-events.ts";
+import { type Accounting, BoxAccounting } from "#accounting.ts";
+import { anonymizeActionId } from "#books/index.ts";
+import { type OpenedLedger, openLedgerFile } from "#books/ledger-files.ts";
+import { createLedgerReader } from "#books/ledger-reader.ts";
+import { LedgerReader } from "#books/reading.ts";
+import { assertSameCurrency, assertStoreNotLost, identifyBox, type MoneyMovement } from "#boxes/box-id.ts";
+import type { Decide, Engine } from "#boxes/engine.ts";
+import { openEngine } from "#boxes/engine-start.ts";
+import { createTitleTexts, type TitleTexts, withOpenTitles } from "#boxes/keys/title-encryption.ts";
+import { LedgerRepair } from "#boxes/ledger/ledger-repair.ts";
+import { startLedgerReplication } from "#boxes/ledger/ledger-replication-timer.ts";
+import { createCutOffStatus, type EngineAccess, openEngineAccess } from "#boxes/offline-adapter.ts";
+import { followOtherClocks } from "#boxes/other-clocks.ts";
+import type { Config } from "#config/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { BoxId, UserId } from "#domain/ids.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import about from "#package.json" with { type: "json" };
+import { enginesOf, findConversionTools } from "#printing/documents/convert/installed-converters.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type ClockWatch, type MachineTime, watchClock } from "#runtime/clock-watch.ts";
+import type { HashCost } from "#runtime/crypto/password-hashing.ts";
+import { openSecrets, tokenHash } from "#runtime/crypto/secrets.ts";
+import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { createSecurityEvents, type RecordSecurityEvent } from "#runtime/logs/security-events.ts";
+import { endProcess } from "#runtime/machine.ts";
+import { ProxyWatch } from "#runtime/network/proxy-watch.ts";
+import { newSalt, systemRandom } from "#runtime/random.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
+import { recordSettings } from "#settings/recorded-settings.ts";
+import type * as decisions from "#state/decide/on-keys.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createRecordReader } from "#state/storage/records.ts";
+import type { Secrecy } from "#state/storage/transaction-view.ts";
+import { createClockCheck, skewOf } from "#upkeep/clock-check.ts";
+import { startLedgerMaintenance } from "#upkeep/maintenance.ts";
+import { guardMoney } from "./money-guard.ts";
 import { openMail } from "./open-mail.ts";
 import { openSharedSettings } from "./open-settings.ts";
 import { openOutgoing } from "./outgoing.ts";
-import { enginesOf, findConversionTools } from "../printing/documents/convert/installed-converters.ts";
-import { recordSettings } from "../settings/recorded-settings.ts";
-import { recordRefusedCommand } from "../access/refusal-events.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { type ClockWatch, type MachineTime, watchClock } from "../runtime/clock-watch.ts";
-import type { Log } from "../runtime/log.ts";
-import { endProcess } from "../runtime/machine.ts";
-import type { HashCost } from "../runtime/password-hashing.ts";
-import { newSalt, systemRandom } from "../runtime/random.ts";
-import { openSecrets, tokenHash } from "../runtime/secrets.ts";
-import { createSecurityEvents, type RecordSecurityEvent } from "../runtime/security-events.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
-import { TitleSeal } from "../runtime/title-seal.ts";
-import type * as decisions from "../state/decide/on-keys.ts";
-import type { Secrecy } from "../state/transaction-view.ts";
 import { findPlaceZone } from "./place-zone.ts";
 import { completeRestoredPost } from "./restored-post.ts";
-import { type OpenedLedger, openLedgerFile } from "../books/ledger-files.ts";
-import { LedgerRepair } from "../boxes/ledger-repair.ts";
-import { guardMoney } from "./money-guard.ts";
 
 interface CoreParts {
   readonly data: string;
@@ -64,7 +65,7 @@ interface CoreParts {
 
 const { version } = about;
 const random = systemRandom;
-const createSecrecy = (titles: TitleSeal): Secrecy => ({
+const createSecrecy = (titles: TitleCipher): Secrecy => ({
   salt: () => newSalt(random),
   namelessAct: anonymizeActionId,
   mark: (title) => titles.mark(title),
@@ -148,7 +149,7 @@ export async function openCore(parts: CoreParts) {
 
 async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {
   const { promise: failed, resolve } = Promise.withResolvers<Error>();
-  const titles = new TitleSeal(data);
+  const titles = new TitleCipher(data);
   const secrecy = createSecrecy(titles);
   const decideWithSecrecy: Decide = (command, read, stamp) =>
     decideOnKeys(command, read, { ...stamp, secrecy });

@@ -1,9 +1,9 @@
 // Starts a box's queue of outgoing mail and the watch over its mailbox, which share their OAuth tokens.
 import { join } from "node:path";
-import type { StartupCore } from "../core.ts";
-import { CloudTokens } from "../runtime/clouds/cloud-tokens.ts";
-import { Mailer } from "../runtime/mail/outgoing-mail-queue.ts";
-import { WatchedMailbox } from "../runtime/mail/received/watched-mailbox.ts";
+import type { StartupCore } from "#core.ts";
+import { CloudTokens } from "#runtime/clouds/cloud-tokens.ts";
+import { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import { WatchedMailbox } from "#runtime/mail/received/watched-mailbox.ts";
 
 type MailParts = Pick<
   StartupCore,

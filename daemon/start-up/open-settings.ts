@@ -1,17 +1,17 @@
 // Connects a box's settings to the replicated state and to the other boxes.
-import type { Accounting } from "../accounting.ts";
-import type { MoneyMovement } from "../boxes/box-id.ts";
-import type { ClusterAccess, Engine } from "../boxes/engine.ts";
-import type { StartupCore } from "../core.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isFault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import { hasRestartTurn } from "../settings/restart-turns.ts";
-import { type HandedSecrets, listSecretsFor } from "../settings/setting-secrets.ts";
-import { SharedSettings } from "../settings/shared-settings.ts";
-import { keys } from "../state/keys.ts";
-import { createRecordReader } from "../state/records.ts";
+import type { Accounting } from "#accounting.ts";
+import type { MoneyMovement } from "#boxes/box-id.ts";
+import type { ClusterAccess, Engine } from "#boxes/engine.ts";
+import type { StartupCore } from "#core.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { hasRestartTurn } from "#settings/restart-order.ts";
+import { type HandedSecrets, listSecretsFor } from "#settings/setting-secrets.ts";
+import { SharedSettings } from "#settings/shared-settings.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createRecordReader } from "#state/storage/records.ts";
 import { recordPlaceZone } from "./place-zone.ts";
 
 interface SettingsParts extends Pick<StartupCore, "box" | "settings" | "secrets" | "clock" | "log"> {

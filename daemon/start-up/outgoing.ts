@@ -1,12 +1,13 @@
 // Sets up the box's outgoing connections: the guard that blocks forbidden addresses, the HTTP client, and the
 // site's certificate authorities.
-import { type Config, parseCertificates } from "../../config/index.ts";
-import type { Accounting } from "../accounting.ts";
-import type { BoxSettings } from "../settings/layered-settings.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { Guard, type HostAndPort } from "../runtime/outgoing/address-guard.ts";
-import { createHttpClient, type HttpClient } from "../runtime/outgoing/http-client.ts";
-import { setSiteAuthorities } from "../runtime/outgoing/site-authorities.ts";
+
+import type { Accounting } from "#accounting.ts";
+import { type Config, parseCertificates } from "#config/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Guard, type HostAndPort } from "#runtime/outgoing/address-guard.ts";
+import { createHttpClient, type HttpClient } from "#runtime/outgoing/http-client.ts";
+import { setSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
 
 interface OutgoingParts {
   readonly accounting: Pick<Accounting, "query">;

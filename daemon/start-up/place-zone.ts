@@ -1,7 +1,7 @@
 // Finds the place's time zone, and records it where decisions read it.
-import type { Core, StartupCore } from "../core.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import type { BoxSettings } from "../settings/layered-settings.ts";
+import type { Core, StartupCore } from "#core.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
 
 type ZoneSources = Pick<StartupCore, "accounting" | "role" | "sharedSettings"> & {
   readonly settings: Pick<BoxSettings, "fixed" | "config">;

@@ -1,9 +1,9 @@
 // Supports restarting a box within its process: the restart request, and the state carried over to the next
 // start.
 
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Ports } from "../settings/listen-addresses.ts";
-import type { Clock } from "../runtime/clock.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Ports } from "#settings/listen-addresses.ts";
 
 /** The state carried across an in-process restart, so that the box keeps its addresses. */
 export interface RestartState {

@@ -1,8 +1,9 @@
 // Completes the replacement that a restored box has begun by `init-box`. In a cluster, the leading voter does this.
-import { freeCreditOfRemovedBoxes, handOverPosts } from "../boxes/removed-boxes.ts";
-import type { Engine } from "../boxes/engine.ts";
-import { recordSettings, type SettingsRecord } from "../settings/recorded-settings.ts";
-import type { SharedSettings } from "../settings/shared-settings.ts";
+
+import type { Engine } from "#boxes/engine.ts";
+import { freeCreditOfRemovedBoxes, handOverPosts } from "#boxes/membership/removed-boxes.ts";
+import { recordSettings, type SettingsRecord } from "#settings/recorded-settings.ts";
+import type { SharedSettings } from "#settings/shared-settings.ts";
 
 /** Runs at every start, before the box looks for its devices, and so is resumed after a crash. */
 export async function completeRestoredPost(

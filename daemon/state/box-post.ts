@@ -1,11 +1,11 @@
 // Lists the records that are set up for one box, and so pass to the box that replaces it. A new field that names a
 // box belongs here, unless it is history or lapses within minutes.
-import type { LargeAct } from "../domain/access/approval.ts";
-import type { BoxId, CopierName, PrinterName, SourceName, TillName } from "../domain/ids.ts";
-import type { SourceRun } from "../domain/people/user-source.ts";
-import type { Printer } from "../domain/printers/printing.ts";
-import { keys } from "./keys.ts";
-import type { StateReader } from "./reader.ts";
+import type { LargeAct } from "#domain/access/approval.ts";
+import type { BoxId, CopierName, PrinterName, SourceName, TillName } from "#domain/ids.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { keys } from "./storage/keys.ts";
+import type { StateReader } from "./storage/reader.ts";
 
 export type PostPart =
   | { readonly kind: "site"; readonly name: string }

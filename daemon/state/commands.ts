@@ -1,7 +1,7 @@
 // The public types and rules of commands, without the code that executes them. Every change to the replicated
 // state is made by a command. A command carries only facts and ids; its outcome is decided when it is
 // executed, never by its sender.
-import type { Refusal } from "../domain/refusal.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { type AllCommands, findCommandEntry } from "./decide/command-list.ts";
 import type { CommandOf, OfflineRule } from "./decide/command-table.ts";
 

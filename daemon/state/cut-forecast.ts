@@ -1,31 +1,32 @@
 // Works out for each box who could print there if it were cut off now. Each person's pages are tried with the
 // accounts and the decisions of a cut-off box. Opening hours and print rules are left out, since they depend on
 // the moment and the document.
-import { withDistinctNames } from "../domain/boxes/box-names.ts";
-import type { BoxRecord, CutOffLimits } from "../domain/boxes/box.ts";
+
+import type { BoxRecord, CutOffLimits } from "#domain/boxes/box.ts";
+import { withDistinctNames } from "#domain/boxes/box-names.ts";
 import {
   computeUnlimitedLeft,
   isAtSites,
   isCoveredByPlan,
-  listSitesOfBox,
   type LocalFunds,
+  listSitesOfBox,
   toCutOffAccount,
-} from "../domain/boxes/cut-plan.ts";
-import { outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
-import { defined } from "../domain/defined.ts";
-import { type AccountId, type BoxId, isUserAccount, type UserId } from "../domain/ids.ts";
-import type { LongWork } from "../domain/long-work.ts";
-import { type Account, fundsOf } from "../domain/money/account.ts";
-import { money } from "../domain/money/money.ts";
-import { isUserActive } from "../domain/people/user.ts";
-import { sumBy } from "../domain/sum.ts";
-import { groupsOf } from "./groups.ts";
-import { type Key, keys, type RecordOf } from "./keys.ts";
-import { LowestPrices } from "./lowest-prices.ts";
-import { PageTrials, type PayablePages, type TrialState } from "./page-trials.ts";
-import type { StateReader } from "./reader.ts";
-import { listStoredUnits, listUnitsManagedBy } from "./units.ts";
-import { toUsableAccount } from "./usable-accounts.ts";
+} from "#domain/boxes/cut-plan.ts";
+import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountId, type BoxId, isUserAccount, type UserId } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { type Account, fundsOf } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import { sumBy } from "#domain/sum.ts";
+import { toUsableAccount } from "./money/usable-accounts.ts";
+import { groupsOf } from "./people/groups.ts";
+import { listStoredUnits, listUnitsManagedBy } from "./people/units.ts";
+import { LowestPrices } from "./prices/lowest-prices.ts";
+import { PageTrials, type PayablePages, type TrialState } from "./release/page-trials.ts";
+import { type Key, keys, type RecordOf } from "./storage/keys.ts";
+import type { StateReader } from "./storage/reader.ts";
 
 export interface BoxForecast {
   readonly id: string;

@@ -1,6 +1,6 @@
 // What the followers of the replicated state are told of its changes.
-import type { UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
 
 /** A change to the replicated state. Subscribers receive changes in the order of their commits. */
 export type Fact =

@@ -1,7 +1,7 @@
 // Feature levels for rolling upgrades. A command or a field is not used until every box supports its level.
 // The comment of each `…From` constant says what holds from that level on.
-import { personFields } from "../domain/people/person-fields.ts";
-import { keys, type Meta } from "./keys.ts";
+import { personFields } from "#domain/people/person-fields.ts";
+import { keys, type Meta } from "./storage/keys.ts";
 
 /**
  * The feature level that this code supports. A software release raises it by one if it adds a command, or a
@@ -11,7 +11,7 @@ import { keys, type Meta } from "./keys.ts";
 export const ownFeatureLevel = 5;
 
 /** Passwords are encrypted in a box's settings file and in webhooks' addresses. */
-export const sealedSettingsFrom = 3;
+export const encryptedSettingsFrom = 3;
 
 /** The site's and the boxes' settings stand in the state. */
 export const sharedSettingsFrom = 4;
@@ -41,8 +41,8 @@ export const mailMessagesFrom = 2;
  */
 export const attemptRowsFrom = 2;
 
-/** Document titles are encrypted in the state and in journals (`daemon/boxes/title-encryption.ts`). */
-export const sealedTitlesFrom = 2;
+/** Document titles are encrypted in the state and in journals (`daemon/boxes/keys/title-encryption.ts`). */
+export const encryptedTitlesFrom = 2;
 
 /** A token for joining the cluster can be tied to one box named in a list. */
 export const invitedBoxesFrom = 2;
@@ -162,7 +162,7 @@ export const disowningFrom = 5;
 export const senderAddressFrom = 3;
 
 /**
- * The record of wrong tries names its subject, and tells apart the unknown cards and logins that were tried.
+ * The record of failed attempts names its subject, and tells apart the unknown cards and logins that were tried.
  */
 export const markedTriesFrom = 3;
 
@@ -322,7 +322,7 @@ export const passkeysFrom = 3;
  */
 export const leaseAccountsFrom = 4;
 
-/** What grows with the site is stored in tables (`daemon/state/tables.ts`). */
+/** What grows with the site is stored in tables (`daemon/state/storage/tables.ts`). */
 export const tablesFrom = 3;
 
 /** Returns the feature level that every box supports. Fields of a higher level must not be written yet. */

@@ -1,17 +1,18 @@
 // Invariants of the state at every revision. Checked at start, by the simulator after every step, and by
 // `quoin doctor`.
-import { holdsOfOrder } from "../domain/jobs/print-room-order.ts";
-import { availableCredit } from "../domain/money/account.ts";
-import type { Budget } from "../domain/limits/budget.ts";
-import type { AccountId, ReservationId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
-import { findUnbalancedCurrency, isPosted, type Row } from "../domain/money/ledger.ts";
-import { outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
-import { isBudgetAccount } from "../domain/limits/purse.ts";
-import { isQuotaAccount } from "../domain/limits/quota.ts";
-import { isJournalled } from "../domain/jobs/reservation.ts";
-import { foldForSearch } from "../domain/search-text.ts";
-import { keys, type Prefix, type Records } from "./keys.ts";
+
+import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, ReservationId } from "#domain/ids.ts";
+import { isJournalled } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { holdsOfOrder } from "#domain/jobs/print-room-order.ts";
+import type { Budget } from "#domain/limits/budget.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import { isQuotaAccount } from "#domain/limits/quota.ts";
+import { availableCredit } from "#domain/money/account.ts";
+import { findUnbalancedCurrency, isPosted, type Row } from "#domain/money/ledger.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { keys, type Prefix, type Records } from "./storage/keys.ts";
 
 export interface WholeState {
   get(key: string): unknown;

@@ -1,22 +1,22 @@
 // The types of a box's journal. Entries are stored and hashed, so their format never changes.
 
-import type { Bill, Settlement } from "../domain/jobs/final-charge.ts";
-import type { AccountId, ReservationId } from "../domain/ids.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { PrintOwner, Reservation } from "../domain/jobs/reservation.ts";
+import type { AccountId, ReservationId } from "#domain/ids.ts";
+import type { Bill, Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { PrintOwner, Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { SignInCommands } from "./decide/access/sessions-and-lockout.ts";
+import type { SignInProviderCommands } from "./decide/access/sign-in-providers.ts";
 import type { CommandOf, JournaledWithAmounts, PlainAct } from "./decide/command-table.ts";
 import type { JobCommands } from "./decide/jobs/jobs.ts";
-import type { CopyCommands, JudgedCopies } from "./decide/printers/copier-charges.ts";
-import type { NotificationCommands } from "./decide/reports/notifications.ts";
-import type { PrintApprovalCommands } from "./decide/limits/print-approvals.ts";
 import type { ReleaseCommands } from "./decide/jobs/reserve.ts";
-import type { SignInCommands } from "./decide/access/sessions-and-lockout.ts";
 import type { SenderCommands } from "./decide/jobs/senders.ts";
 import type { SettlementCommands } from "./decide/jobs/settle.ts";
-import type { SignInProviderCommands } from "./decide/access/sign-in-providers.ts";
+import type { PrintApprovalCommands } from "./decide/limits/print-approvals.ts";
 import type { TillCountCommands } from "./decide/money/till-opening-and-closing.ts";
 import type { TillCommands } from "./decide/money/tills.ts";
 import type { CreditCommands } from "./decide/money/top-ups-and-corrections.ts";
+import type { CopyCommands, JudgedCopies } from "./decide/printers/copier-charges.ts";
+import type { NotificationCommands } from "./decide/reports/notifications.ts";
 
 /** The command tables that contain commands which a box can decide while cut off. */
 type OfflineCommands = CopyCommands &

@@ -1,11 +1,12 @@
 // Finds the printer or the copier that a lease names, with what its costs and invoices need to know of it.
-import type { Copier } from "../domain/printers/copier.ts";
-import type { PriceName, PrinterName } from "../domain/ids.ts";
-import { copierOfMeter } from "../domain/printers/meter-reading.ts";
-import { isLarge, mediaSize } from "../domain/jobs/paper-size.ts";
+
+import type { PriceName, PrinterName } from "#domain/ids.ts";
+import { isLarge, mediaSize } from "#domain/jobs/paper/paper-size.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { copierOfMeter } from "#domain/printers/meter-reading.ts";
 import { defaultPrice } from "./decide/jobs/price-profiles.ts";
-import { keys } from "./keys.ts";
-import type { KeyReader } from "./transaction-view.ts";
+import { keys } from "./storage/keys.ts";
+import type { KeyReader } from "./storage/transaction-view.ts";
 
 export interface LeasedDevice {
   readonly title: string;

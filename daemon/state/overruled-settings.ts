@@ -1,7 +1,7 @@
 // Compares what is set for each of a person's groups with what the decisions of their sample jobs did. It never works
 // out which setting wins: it reads that from the decision.
-import { defined } from "../domain/defined.ts";
-import { pricesAt, pricesFor } from "../domain/jobs/price.ts";
+import { defined } from "#domain/defined.ts";
+import { pricesAt, pricesFor } from "#domain/jobs/charges/price.ts";
 import {
   defaultRightsGroup,
   type GroupRights,
@@ -11,17 +11,17 @@ import {
   type PrinterFunction,
   printerFunctions,
   tickOf,
-} from "../domain/limits/access-right.ts";
-import type { Overruling } from "../domain/limits/print-terms.ts";
-import { budgetOwnerOf, namesBudget } from "../domain/limits/purse.ts";
-import { limitsIn, type UserLimit } from "../domain/limits/quota.ts";
-import { includesGroup } from "../domain/people/group-nesting.ts";
-import { foldForSearch } from "../domain/search-text.ts";
-import type { StateReader } from "./reader.ts";
-import { quotaOf } from "./remaining-quota.ts";
-import type { SamplePrints } from "./sample-prints.ts";
-import type { SampleSite } from "./sample-site.ts";
-import { readTable } from "./tables.ts";
+} from "#domain/limits/access-right.ts";
+import type { Overruling } from "#domain/limits/print-terms.ts";
+import { budgetOwnerOf, namesBudget } from "#domain/limits/purse.ts";
+import { limitsIn, type UserLimit } from "#domain/limits/quota.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { quotaOf } from "./limits/remaining-quota.ts";
+import type { SamplePrints } from "./release/sample-prints.ts";
+import type { SampleSite } from "./release/sample-site.ts";
+import type { StateReader } from "./storage/reader.ts";
+import { readTable } from "./storage/tables.ts";
 
 /** Thousands of kinds of people share their rows of the rights, and with them their list of sample printers. */
 const comparedRights = new WeakMap<SamplePrints["printers"], Map<string, readonly Overruling[]>>();

@@ -1,15 +1,15 @@
 // Reads the place's calendar, and the time zone and the opening hours that hold at one of its sites.
-import { isPlaceOpen, type PlaceCalendar } from "../domain/boxes/place-calendar.ts";
-import { type Calendar, schoolCalendar } from "../domain/calendar.ts";
-import type { Refill } from "../domain/limits/budget.ts";
-import { isOpenAt } from "../domain/limits/opening-hours.ts";
-import type { User } from "../domain/people/user.ts";
-import { foldForSearch } from "../domain/search-text.ts";
+import { isPlaceOpen, type PlaceCalendar } from "#domain/boxes/place-calendar.ts";
+import { type Calendar, schoolCalendar } from "#domain/calendar.ts";
+import type { Refill } from "#domain/limits/budget.ts";
+import { isOpenAt } from "#domain/limits/opening-hours.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { foldForSearch } from "#domain/search-text.ts";
 import { hasLevel, placeTimeFrom } from "./feature-levels.ts";
-import { groupsOf } from "./groups.ts";
-import { keys } from "./keys.ts";
-import type { Printer } from "../domain/printers/printing.ts";
-import type { KeyReader } from "./transaction-view.ts";
+import { groupsOf } from "./people/groups.ts";
+import { keys } from "./storage/keys.ts";
+import type { KeyReader } from "./storage/transaction-view.ts";
 
 export const calendarOf = (view: KeyReader): PlaceCalendar => view.get(keys.calendar) ?? schoolCalendar;
 

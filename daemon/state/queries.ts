@@ -2,7 +2,7 @@
 // belongs here, never in `decide`, which reads only individual keys.
 import { type AllQueries, queries } from "./queries/query-list.ts";
 import type { ExplicitScopeRule, OperatorScope, QueryEntry, QueryOf } from "./queries/query-table.ts";
-import type { StateReader } from "./reader.ts";
+import type { StateReader } from "./storage/reader.ts";
 
 export type QueryName = keyof AllQueries;
 export type Query<N extends QueryName = QueryName> = QueryOf<AllQueries, N>;

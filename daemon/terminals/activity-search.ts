@@ -1,6 +1,6 @@
 // The activities that a terminal offers when it asks what a document or a copy is for. Pure.
-import type { JobId, UserId } from "../domain/ids.ts";
-import type { ActivityChoice } from "../domain/people/organisational-unit.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
 
 /** One page of the activities that a search found; a digit chooses one. */
 export interface ActivitySearch {

@@ -1,8 +1,9 @@
 // A job that a user has confirmed at a terminal, with what they saw and answered.
-import type { Ticket } from "../domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../domain/ids.ts";
-import type { JobFieldValues } from "../domain/jobs/job-field.ts";
-import type { Money } from "../domain/money/money.ts";
+
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { JobFieldValues } from "#domain/jobs/job-field.ts";
+import type { Money } from "#domain/money/money.ts";
 
 /** One job to release, with the printer, options and price that were confirmed for it. */
 export interface ConfirmedJob {

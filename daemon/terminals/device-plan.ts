@@ -1,10 +1,10 @@
 // Builds the list of devices to open from the terminals in the settings, applying each reader's profile.
-import type { Config } from "../../config/index.ts";
-import { listDrivers, type NamedDevice, type Plan, planDevices } from "../../devices/index.ts";
-import { defined } from "../domain/defined.ts";
-import { buildDeviceNames } from "../domain/printers/device-name.ts";
-import type { TerminalName } from "../domain/ids.ts";
-import type { ReaderProfiles } from "../domain/printers/reader-profile.ts";
+import type { Config } from "#config/index.ts";
+import { listDrivers, type NamedDevice, type Plan, planDevices } from "#devices/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { buildDeviceNames } from "#domain/printers/device-name.ts";
+import type { ReaderProfiles } from "#domain/printers/reader-profile.ts";
 
 export type DeviceConfig = Pick<Config, "terminals" | "devices" | "currency">;
 

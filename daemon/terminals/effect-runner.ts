@@ -1,22 +1,22 @@
 // Runs the side effects that a terminal's state machine asks for, such as calling the terminal service or
 // releasing a job to a printer. Every result and progress report is fed back to the state machine as an
 // input.
-import { unreachable } from "../domain/bug.ts";
-import { defined } from "../domain/defined.ts";
-import type { JobId, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import { finishAtOnce, type LongWork, mapInSteps } from "../domain/long-work.ts";
-import type { Terminal } from "../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { User } from "../domain/people/user.ts";
-import { ReservationClosed } from "../printing/jobs/settlements.ts";
-import { finishUrgently } from "../runtime/event-loop.ts";
-import { isFault } from "../runtime/faults.ts";
-import type { Log } from "../runtime/log.ts";
-import type { OtherPrinter, Person, PricedOffer, PriceAnswer } from "./job-selection.ts";
+import { unreachable } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { ReservationClosed } from "#printing/jobs/settlements.ts";
+import { finishUrgently } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { OtherPrinter, Person, PriceAnswer, PricedOffer } from "./job-selection.ts";
 import type { Effect, Input, Problem } from "./states-and-timeouts.ts";
 import type { TerminalService } from "./terminal-service-interface.ts";
-import type { WalkUpService } from "./walk-up-interface.ts";
+import type { WalkUpService } from "./walk-up/walk-up-interface.ts";
 
 /**
  * The effects (actions requested by a terminal's state machine) that go to the `TerminalService`. The

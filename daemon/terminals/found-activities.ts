@@ -1,5 +1,5 @@
 // Applies the result of an activity search to the state that is waiting for it. Pure.
-import type { ActivityChoice } from "../domain/people/organisational-unit.ts";
+import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
 import type { ActivitySearch } from "./activity-search.ts";
 import { readingMs } from "./states-and-timeouts.ts";
 

@@ -1,16 +1,13 @@
 // Builds what screens show of a user's jobs: the list, a single job and the basket. Pure.
-import { defined } from "../domain/defined.ts";
-import { layoutOf } from "../domain/jobs/document.ts";
-import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
-import { toRestView } from "../domain/jobs/job-rest.ts";
-import { lockOf } from "../domain/jobs/job.ts";
-import { money } from "../domain/money/money.ts";
-import { formatPageRanges } from "../domain/jobs/page-ranges.ts";
-import { isRefusal, lacksOnlyColorRight } from "../domain/refusal.ts";
-import { sumBy } from "../domain/sum.ts";
-import { sanitizeText } from "./cell-text.ts";
-import { chosenOptions, listOptionChoices } from "./finishing-transitions.ts";
-import { confirmsByCard } from "./job-list-transitions.ts";
+import { defined } from "#domain/defined.ts";
+import { layoutOf } from "#domain/jobs/document.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { lockOf } from "#domain/jobs/job.ts";
+import { toRestView } from "#domain/jobs/job-rest.ts";
+import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, lacksOnlyColorRight } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import {
   affordableRows,
   chosenRows,
@@ -27,18 +24,26 @@ import {
   ruledChangesOf,
   selectableRows,
   shownRows,
+  spendableCreditOf,
   stopReasonsOf,
   totalPriceOf,
   type UserSession,
-  spendableCreditOf,
 } from "./job-selection.ts";
 import { reprintKeyOf } from "./list-keys.ts";
 import { payerKey, payerKeyInOptions } from "./payer-choice.ts";
-import { payerOfCopies, payerOfRows, sharedPayerOf } from "./payer-transitions.ts";
-import { hasColor, hasSeveralPages, listFinishings, mayPrintTwoSided } from "./print-option-transitions.ts";
 import { priceAtPrinter } from "./print-order.ts";
 import type { Header, Options, OrderView, RowView, ScreenOf } from "./screen.ts";
 import { readingMs, type TerminalSession } from "./states-and-timeouts.ts";
+import { sanitizeText } from "./text/cell-text.ts";
+import { chosenOptions, listOptionChoices } from "./transitions/finishing-transitions.ts";
+import { confirmsByCard } from "./transitions/job-list-transitions.ts";
+import { payerOfCopies, payerOfRows, sharedPayerOf } from "./transitions/payer-transitions.ts";
+import {
+  hasColor,
+  hasSeveralPages,
+  listFinishings,
+  mayPrintTwoSided,
+} from "./transitions/print-option-transitions.ts";
 import { waysViewOf } from "./ways-out.ts";
 
 /**

@@ -1,23 +1,24 @@
 // One user's session at a terminal: their waiting jobs, selection and prices. Pure: no clock, no randomness,
 // no Node, no packages.
-import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import { defined } from "../domain/defined.ts";
-import type { Ticket } from "../domain/jobs/document.ts";
-import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
-import type { Finishing } from "../domain/jobs/finishings.ts";
-import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
-import { isHeld, type Job, lockOf } from "../domain/jobs/job.ts";
-import { type Money, money } from "../domain/money/money.ts";
-import type { Quote, RuledChange } from "../domain/jobs/price.ts";
-import type { OptionCapabilities } from "../domain/jobs/print-options.ts";
-import { isRefusal, type Refusal } from "../domain/refusal.ts";
-import type { WayOut } from "../domain/jobs/release-step.ts";
-import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
-import type { ReleaseMode } from "../domain/people/user.ts";
-import type { Message } from "../domain/reports/user-notification.ts";
-import { sumBy } from "../domain/sum.ts";
-import type { CreditView } from "../state/queries/money/credit.ts";
-import type { AwayBox } from "../domain/boxes/away-box.ts";
+
+import type { AwayBox } from "#domain/boxes/away-box.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Quote, RuledChange } from "#domain/jobs/charges/price.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { isHeld, type Job, lockOf } from "#domain/jobs/job.ts";
+import type { Finishing } from "#domain/jobs/options/finishings.ts";
+import type { OptionCapabilities } from "#domain/jobs/options/print-options.ts";
+import type { OmittedOption } from "#domain/jobs/options/ticket-adaptation.ts";
+import type { WayOut } from "#domain/jobs/release-step.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { ReleaseMode } from "#domain/people/user.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { CreditView } from "#state/queries/money/credit.ts";
 import type { Payers } from "./payer-choice.ts";
 
 /** Signed-in user, without anything secret. */

@@ -1,7 +1,6 @@
 // Handles keypad keys on the job list. The screens for messages, refusals and price changes handle keys the
 // same way, so that pressing 1 and then # means the first document whatever the screen shows. Pure.
-import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
-import { signOutWithChange } from "./coin-change-transitions.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import {
   chosenRows,
   nextPage,
@@ -13,9 +12,10 @@ import {
   toggleRow,
   type UserSession,
 } from "./job-selection.ts";
-import { isDigit } from "./sign-in-transitions.ts";
 import type { State, StateNamed, TerminalKey } from "./states-and-timeouts.ts";
-import type { Transition } from "./transition.ts";
+import { signOutWithChange } from "./transitions/coin-change-transitions.ts";
+import { isDigit } from "./transitions/sign-in-transitions.ts";
+import type { Transition } from "./transitions/transition.ts";
 
 /** Deselects all jobs in the job list. */
 export const clearSelection = (visit: UserSession): UserSession => selectRows(visit, () => false);

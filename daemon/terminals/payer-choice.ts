@@ -1,6 +1,6 @@
 // The choice of who pays at a terminal: what a session knows of it, and the keys that lead to it. Pure.
-import type { JobId } from "../domain/ids.ts";
-import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Purse, PurseStanding } from "#domain/limits/purse.ts";
 
 /** The purses of a user for whom a budget or the establishment can pay. */
 export interface Payers {

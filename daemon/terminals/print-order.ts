@@ -1,16 +1,16 @@
 // What the print key of a touch screen would print, and what that costs at each printer. Pure.
-import { defined } from "../domain/defined.ts";
-import type { PrinterName } from "../domain/ids.ts";
-import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
-import { restIdOf } from "../domain/jobs/job-parts.ts";
-import { money } from "../domain/money/money.ts";
-import { isRefusal } from "../domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   findAlternativePrinter,
   offerOf,
   priceOf,
-  refusalOf,
   type Row,
+  refusalOf,
   rowOf,
   selectRows,
   stopReasonsOf,
@@ -19,7 +19,7 @@ import {
 } from "./job-selection.ts";
 import type { PrinterChoice } from "./screen.ts";
 import type { InputNamed, PrintRun, SignedInState, StateNamed } from "./states-and-timeouts.ts";
-import type { Transition } from "./transition.ts";
+import type { Transition } from "./transitions/transition.ts";
 
 type OrderingState = StateNamed<"list" | "basket" | "job" | "choices">;
 

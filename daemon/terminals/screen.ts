@@ -1,31 +1,32 @@
 // Describes what a terminal shows, as plain JSON. Text screens, two-line displays and the browser are all
 // drawn from it. It never contains a secret, nor any digit of a sign-in code.
-import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import type { ColorMode, PageLayout, Reflow, Sides } from "../domain/jobs/document.ts";
-import type { Finishing } from "../domain/jobs/finishings.ts";
-import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
-import type { RestView } from "../domain/jobs/job-rest.ts";
-import type { Lock } from "../domain/jobs/job.ts";
-import type { Offer } from "../domain/limits/offer.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { OptionName } from "../domain/jobs/option-choices.ts";
-import type { RuledChange } from "../domain/jobs/price.ts";
-import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
-import type { CoinValues, CopyOffer } from "../domain/printers/copy-offer.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { RuleEffect } from "../domain/limits/rule-effect.ts";
-import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
-import type { Message } from "../domain/reports/user-notification.ts";
-import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
-import type { AwayBox } from "../domain/boxes/away-box.ts";
+
+import type { AwayBox } from "#domain/boxes/away-box.ts";
+import type { JobId, PrinterName, QueueName, TerminalName } from "#domain/ids.ts";
+import type { RuledChange } from "#domain/jobs/charges/price.ts";
+import type { ColorMode, PageLayout, Reflow, Sides } from "#domain/jobs/document.ts";
+import type { Lock } from "#domain/jobs/job.ts";
+import type { RestView } from "#domain/jobs/job-rest.ts";
+import type { Finishing } from "#domain/jobs/options/finishings.ts";
+import type { OptionName } from "#domain/jobs/options/option-choices.ts";
+import type { OmittedOption } from "#domain/jobs/options/ticket-adaptation.ts";
+import type { SizeChange } from "#domain/jobs/paper/size-change.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import type { Purse, PurseStanding } from "#domain/limits/purse.ts";
+import type { RuleEffect } from "#domain/limits/rule-effect.ts";
+import type { UsableAmount } from "#domain/money/account.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { CoinValues, CopyOffer } from "#domain/printers/copy-offer.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { StoppedJob } from "./confirmed-job.ts";
 import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";
 import type { Problem } from "./states-and-timeouts.ts";
-import type { WalkUpScreen } from "./walk-up-states.ts";
+import type { WalkUpScreen } from "./walk-up/walk-up-states.ts";
 import type { WayView } from "./ways-out.ts";
-import type { SizeChange } from "../domain/jobs/size-change.ts";
-import type { UsableAmount } from "../domain/money/account.ts";
 
 /** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {

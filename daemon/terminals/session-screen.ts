@@ -1,7 +1,15 @@
 // Turns the state of a session into a screen. PURE.
 
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { lockOf } from "#domain/jobs/job.ts";
+import { parseEffect } from "#domain/limits/rule-effect.ts";
+import { creditOf } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { sumAll, sumBy } from "#domain/sum.ts";
+import { basketView, jobView, listView, orderView, titleFor } from "./job-list-views.ts";
+import { chosenRows, type Person, priceOf, type Row, rowOf, type UserSession } from "./job-selection.ts";
 import { copyKeyOf, isCopierOpen } from "./open-copier.ts";
-import { sumAll, sumBy } from "../domain/sum.ts";
 import {
   isOrdering,
   listDestinations,
@@ -9,20 +17,6 @@ import {
   listRestPrices,
   rowsToPrint,
 } from "./print-order.ts";
-import { resumeQuestionOf } from "./rest-transitions.ts";
-import { withHiddenTitles } from "./untitled-screen.ts";
-import { defined } from "../domain/defined.ts";
-import type { PrinterName } from "../domain/ids.ts";
-import { lockOf } from "../domain/jobs/job.ts";
-import { money } from "../domain/money/money.ts";
-import { parseEffect } from "../domain/limits/rule-effect.ts";
-import { isSaleCovered } from "./card-sale-transitions.ts";
-import { choicesPage } from "./finishing-transitions.ts";
-import { basketView, jobView, listView, orderView, titleFor } from "./job-list-views.ts";
-import { chosenRows, type Person, priceOf, type Row, rowOf, type UserSession } from "./job-selection.ts";
-import { findCopyPayer, payerQuestionView, sharedPayerOf } from "./payer-transitions.ts";
-import { pageCountOf } from "./print-option-transitions.ts";
-import { mayStop, resultEndOf } from "./printing-transitions.ts";
 import type { BackgroundPrint, EndedView, Header, ProgressView, Screen, ScreenOf } from "./screen.ts";
 import type {
   PrintRun,
@@ -32,8 +26,14 @@ import type {
   StateNamed,
   TerminalSession,
 } from "./states-and-timeouts.ts";
-import { buildWalkUpScreen } from "./walk-up-screen.ts";
-import { creditOf } from "../domain/money/account.ts";
+import { isSaleCovered } from "./transitions/card-sale-transitions.ts";
+import { choicesPage } from "./transitions/finishing-transitions.ts";
+import { findCopyPayer, payerQuestionView, sharedPayerOf } from "./transitions/payer-transitions.ts";
+import { pageCountOf } from "./transitions/print-option-transitions.ts";
+import { mayStop, resultEndOf } from "./transitions/printing-transitions.ts";
+import { resumeQuestionOf } from "./transitions/rest-transitions.ts";
+import { withHiddenTitles } from "./untitled-screen.ts";
+import { buildWalkUpScreen } from "./walk-up/walk-up-screen.ts";
 
 export const buildScreen = (session: TerminalSession, now: number): Screen =>
   buildStateScreen(session, session.state, now);

@@ -24,33 +24,21 @@
 //
 // In notice, result, price-changed, and a basket that the card alone opened, digits act as in list.
 // A touch screen also names its choices directly: see touch-transitions.ts.
-import { unreachable } from "../domain/bug.ts";
-import { defined } from "../domain/defined.ts";
-import type { PrinterName, TerminalName } from "../domain/ids.ts";
-import { payingMoves } from "./bank-card-transitions.ts";
-import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./card-sale-transitions.ts";
-import { changeMoves, signOutInactive } from "./coin-change-transitions.ts";
-import { applyCoinInput, isCoinInput } from "./coin-transitions.ts";
-import { copyMoves } from "./copier-transitions.ts";
-import { optionMoves } from "./finishing-transitions.ts";
-import { choosingMoves, pendingConfirmationOf } from "./job-list-transitions.ts";
-import { findPersonAskedForCard, messageMoves } from "./message-transitions.ts";
+import { unreachable } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, TerminalName } from "#domain/ids.ts";
 import { copyKeyOf } from "./open-copier.ts";
-import { payerMoves } from "./payer-transitions.ts";
-import { ticketMoves } from "./print-option-transitions.ts";
-import { applyToBackgroundRuns, isDeserted, releasingMoves, resultEndOf } from "./printing-transitions.ts";
-import { signingInMoves } from "./sign-in-transitions.ts";
 import {
   cardPayMs,
   countdownMsFor,
   type Effect,
   entryMs,
-  passwordEntryMs,
   type Input,
   type InputName,
   inactivityMsFor,
   isSignedIn,
   maxDigits,
+  passwordEntryMs,
   requestTimeoutMs,
   type SignedInState,
   type State,
@@ -59,9 +47,26 @@ import {
   stopGiveUpMs,
   type TerminalSession,
 } from "./states-and-timeouts.ts";
-import { applyTouch, isBackKey, priceOtherColor } from "./touch-transitions.ts";
-import { Transition, type TransitionTable } from "./transition.ts";
-import { unlockingMoves, unlockMs } from "./unlock-transitions.ts";
+import { payingMoves } from "./transitions/bank-card-transitions.ts";
+import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./transitions/card-sale-transitions.ts";
+import { changeMoves, signOutInactive } from "./transitions/coin-change-transitions.ts";
+import { applyCoinInput, isCoinInput } from "./transitions/coin-transitions.ts";
+import { copyMoves } from "./transitions/copier-transitions.ts";
+import { optionMoves } from "./transitions/finishing-transitions.ts";
+import { choosingMoves, pendingConfirmationOf } from "./transitions/job-list-transitions.ts";
+import { findPersonAskedForCard, messageMoves } from "./transitions/message-transitions.ts";
+import { payerMoves } from "./transitions/payer-transitions.ts";
+import { ticketMoves } from "./transitions/print-option-transitions.ts";
+import {
+  applyToBackgroundRuns,
+  isDeserted,
+  releasingMoves,
+  resultEndOf,
+} from "./transitions/printing-transitions.ts";
+import { signingInMoves } from "./transitions/sign-in-transitions.ts";
+import { applyTouch, isBackKey, priceOtherColor } from "./transitions/touch-transitions.ts";
+import { Transition, type TransitionTable } from "./transitions/transition.ts";
+import { unlockingMoves, unlockMs } from "./transitions/unlock-transitions.ts";
 import {
   changeMs,
   holdsVisitorMoney,
@@ -69,7 +74,7 @@ import {
   startCopying,
   stopCopying,
   walkUpMoves,
-} from "./walk-up-transitions.ts";
+} from "./walk-up/walk-up-transitions.ts";
 import { repriceTogether } from "./ways-out.ts";
 
 const transitions: TransitionTable = {

@@ -1,19 +1,20 @@
 // The states, inputs and effects of a terminal's state machine, and its time limits. Pure.
-import type { Touch } from "./touch.ts";
-import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import type { Ticket } from "../domain/jobs/document.ts";
-import type { FaultCode } from "../domain/fault-code.ts";
-import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { OptionName } from "../domain/jobs/option-choices.ts";
-import type { ActivityChoice } from "../domain/people/organisational-unit.ts";
-import type { Purse } from "../domain/limits/purse.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { Message } from "../domain/reports/user-notification.ts";
-import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
-import type { SettlementAnswer } from "../state/decide/jobs/settle.ts";
-import type { CreditView } from "../state/queries/money/credit.ts";
+
+import type { FaultCode } from "#domain/fault-code.ts";
+import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { OptionName } from "#domain/jobs/options/option-choices.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import type { CreditView } from "#state/queries/money/credit.ts";
 import type { ActivityOwner, ActivitySearch } from "./activity-search.ts";
+import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -23,9 +24,9 @@ import type {
   PriceQuery,
   UserSession,
 } from "./job-selection.ts";
-import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type { PayerQuestion, Payers } from "./payer-choice.ts";
-import type { TypedVouchers, WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up-states.ts";
+import type { Touch } from "./touch.ts";
+import type { TypedVouchers, WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up/walk-up-states.ts";
 
 /**
  * A keypad key: a digit, or one of the two other keys that every keypad has ("enter" and "back"), however

@@ -1,17 +1,22 @@
 // What a terminal needs from its box. `daemon/box.ts` provides it; tests use an in-memory fake.
-import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import type { Ticket } from "../domain/jobs/document.ts";
-import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/money/ledger.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { Terminal } from "../domain/printers/printing.ts";
-import type { Purse } from "../domain/limits/purse.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { User } from "../domain/people/user.ts";
-import type { Message } from "../domain/reports/user-notification.ts";
-import type { ReleaseRequest, RunningRelease } from "../printing/jobs/release.ts";
-import type { CreditView } from "../state/queries/money/credit.ts";
-import type { Answer } from "../state/queries.ts";
+
+import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { ReleaseRequest, RunningRelease } from "#printing/jobs/release.ts";
+import type { KeptDocument } from "#printing/jobs/reprints.ts";
+import type { CreditView } from "#state/queries/money/credit.ts";
+import type { Answer } from "#state/queries.ts";
+import type { ActivityOwner } from "./activity-search.ts";
+import type { JobAnswer } from "./confirmed-job.ts";
 import type {
   CardTaker,
   ListedJob,
@@ -20,12 +25,8 @@ import type {
   PriceQuery,
   PrinterOutlook,
 } from "./job-selection.ts";
-import type { KeptDocument } from "../printing/jobs/reprints.ts";
-import type { ActivityOwner } from "./activity-search.ts";
-import type { JobAnswer } from "./confirmed-job.ts";
 import type { Payers } from "./payer-choice.ts";
-import type { LongWork } from "../domain/long-work.ts";
-import type { WalkUpService, WalkUpTerminal } from "./walk-up-interface.ts";
+import type { WalkUpService, WalkUpTerminal } from "./walk-up/walk-up-interface.ts";
 
 /** A terminal's coin slot, while one user is signed in. */
 export interface CoinSlot {

@@ -1,8 +1,8 @@
 // Tracks who was recently signed in at each terminal, so that scans from the scanner next to it can be
 // attributed.
-import type { TerminalName, UserId } from "../domain/ids.ts";
-import type { Clock } from "../runtime/clock.ts";
-import { dayMs } from "../domain/time-units.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 interface Session {
   readonly user: UserId;

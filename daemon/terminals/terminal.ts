@@ -1,14 +1,13 @@
 // The thin imperative shell around a terminal's state machine: feeds it cards and keys, runs its effects and
 // its timer, and publishes its screen. It makes no decisions itself.
 
-import type { Touch } from "./touch.ts";
-import { defined } from "../domain/defined.ts";
-import type { QueueName, UserId } from "../domain/ids.ts";
-import { type Money, money, zero } from "../domain/money/money.ts";
-import type { CutOff } from "../domain/boxes/offline-status.ts";
-import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { Clock } from "../runtime/clock.ts";
+import type { CutOff } from "#domain/boxes/offline-status.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
 import { isCopierOpen, takesCoins } from "./open-copier.ts";
@@ -23,9 +22,10 @@ import {
   type TerminalSession,
 } from "./states-and-timeouts.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
-import type { WalkUpService } from "./walk-up-interface.ts";
-import { interpretKey, withWaysToPay } from "./walk-up-screen.ts";
-import { isSigningIn } from "./walk-up-transitions.ts";
+import type { Touch } from "./touch.ts";
+import type { WalkUpService } from "./walk-up/walk-up-interface.ts";
+import { interpretKey, withWaysToPay } from "./walk-up/walk-up-screen.ts";
+import { isSigningIn } from "./walk-up/walk-up-transitions.ts";
 
 export interface TerminalHandle {
   /**

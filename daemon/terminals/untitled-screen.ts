@@ -1,5 +1,5 @@
 // Hides the titles of documents on a terminal's screen, for somebody other than their owner. PURE.
-import { hiddenTitle } from "../domain/jobs/hidden-title.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import type { Screen } from "./screen.ts";
 
 /** Returns the screen with every `title` and `titles` hidden, however deep they lie. */

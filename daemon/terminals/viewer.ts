@@ -1,26 +1,26 @@
 // The language, currency and time zone of whoever views a screen, and the phrases that text screens and
 // two-line displays share. Pure.
-import type { PageLayout } from "../domain/jobs/document.ts";
-import { type Money, money } from "../domain/money/money.ts";
-import type { Message } from "../domain/reports/user-notification.ts";
-import { sumBy } from "../domain/sum.ts";
-import { type AwayBox, unreachableBoxText } from "../words/away.ts";
-import { faultSentence } from "../words/faults.ts";
-import { formatMoney, formatTime, formatPrice } from "../words/format.ts";
-import { type Language, say } from "../words/index.ts";
-import { messageSentence } from "../words/messages.ts";
-import { refusedPriceKey } from "../words/missing-price.ts";
-import { offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";
-import { reasonSentence, reviewSentence } from "../words/reasons.ts";
-import { refusalSentence } from "../words/refusal-sentence.ts";
-import { restSentences } from "../words/rest.ts";
-import { standstillSentence } from "../words/standstill.ts";
-import { sanitizeText } from "./cell-text.ts";
+import type { PageLayout } from "#domain/jobs/document.ts";
+import type { UsableAmount } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import { sumBy } from "#domain/sum.ts";
+import { type AwayBox, unreachableBoxText } from "#words/away.ts";
+import { formatMoney, formatPrice, formatTime } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { messageSentence } from "#words/messages.ts";
+import { refusedPriceKey } from "#words/money/missing-price.ts";
+import { offerSentences, priceOrOfferedText } from "#words/money/offered-pages.ts";
+import { usableSentence } from "#words/money/purses.ts";
+import { restSentences } from "#words/printing/rest.ts";
+import { differenceSentences } from "#words/printing/size-change.ts";
+import { standstillSentence } from "#words/printing/standstill.ts";
+import { faultSentence } from "#words/problems/faults.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { reasonSentence, reviewSentence } from "#words/reasons.ts";
 import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
 import type { Problem } from "./states-and-timeouts.ts";
-import { differenceSentences } from "../words/size-change.ts";
-import type { UsableAmount } from "../domain/money/account.ts";
-import { usableSentence } from "../words/purses.ts";
+import { sanitizeText } from "./text/cell-text.ts";
 
 export interface Viewer {
   readonly language: Language;

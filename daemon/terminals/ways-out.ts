@@ -1,11 +1,11 @@
 // What a terminal offers for a job that would be refused, and the pricing of jobs that print together. Pure.
-import { defined } from "../domain/defined.ts";
-import type { Money } from "../domain/money/money.ts";
-import type { Offer } from "../domain/limits/offer.ts";
-import type { ReleaseChange, WayOut } from "../domain/jobs/release-step.ts";
+import { defined } from "#domain/defined.ts";
+import type { ReleaseChange, WayOut } from "#domain/jobs/release-step.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import type { Money } from "#domain/money/money.ts";
 import { chosenRows, offerOf, type Row, sortBySendTime } from "./job-selection.ts";
 import type { State, TerminalKey } from "./states-and-timeouts.ts";
-import type { Transition } from "./transition.ts";
+import type { Transition } from "./transitions/transition.ts";
 
 /** A way out as a screen shows it. Without `key`, it is no button: it says where to pay. */
 export interface WayView {

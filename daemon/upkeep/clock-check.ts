@@ -1,8 +1,8 @@
 // Judges the box's clock for the code that decides commands and deletes old data.
-import type { Books } from "../books/index.ts";
-import { mayJudgeAge } from "../domain/boxes/clock-trust.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { ClockWatch } from "../runtime/clock-watch.ts";
+import type { Books } from "#books/index.ts";
+import { mayJudgeAge } from "#domain/boxes/clock-trust.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { ClockWatch } from "#runtime/clock-watch.ts";
 
 /**
  * Returns how far off the box's clock is, if it is not trusted. This keeps a wrong clock from starting a new

@@ -1,40 +1,40 @@
 // Deletes expired records from the store, which would otherwise grow forever: idempotency records, failed
 // sign-in attempts, ended sessions, delegations and more.
-import type { BoxAccounting } from "../accounting.ts";
-import type { Books } from "../books/index.ts";
-import type { Account } from "../domain/money/account.ts";
-import { readBookedPayment } from "../domain/money/booked-payment.ts";
-import { dateAt, firstDayOfNextSpan, spans } from "../domain/calendar.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import type { Books } from "#books/index.ts";
+import { isSessionExpired } from "#domain/access/session-lifetime.ts";
+import { hasLapsed } from "#domain/access/shared-address.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import { dateAt, firstDayOfNextSpan, spans } from "#domain/calendar.ts";
 import {
   type AccountId,
   type CommandId,
   executedCommandId,
+  isUserAccount,
   ownerOf,
   type UserId,
-  isUserAccount,
-} from "../domain/ids.ts";
+} from "#domain/ids.ts";
+import { isOpenOrder, type PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { isGenericName, resemblesPerson } from "#domain/jobs/taught-name.ts";
+import { isQuotaAccount, type QuotaAccount } from "#domain/limits/quota.ts";
+import type { QuotaUsage } from "#domain/limits/quota-usage.ts";
+import type { Account } from "#domain/money/account.ts";
+import { readBookedPayment } from "#domain/money/booked-payment.ts";
+import { type Payment, type PaymentState, reversalWindowMs } from "#domain/money/payment.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   isMailOrderOld,
   type MailOrder,
   mailWays,
   type ReceivedMail,
   receivedMailRetentionMs,
-} from "../domain/reports/mail-queue.ts";
-import type { Allowance } from "../domain/boxes/offline-allowance.ts";
-import { type Payment, type PaymentState, reversalWindowMs } from "../domain/money/payment.ts";
-import { isOpenOrder, type PrintRoomOrder } from "../domain/jobs/print-room-order.ts";
-import { isQuotaAccount, type QuotaAccount } from "../domain/limits/quota.ts";
-import type { QuotaUsage } from "../domain/limits/quota-usage.ts";
-import type { RefundRequest } from "../domain/money/refund-request.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { isSessionExpired } from "../domain/access/session-lifetime.ts";
-import { hourMs } from "../domain/time-units.ts";
-import type { User } from "../domain/people/user.ts";
-import type { Clock } from "../runtime/clock.ts";
-import type { Command } from "../state/commands.ts";
-import type { IdempotencyRecord } from "../state/keys.ts";
-import { isGenericName, resemblesPerson } from "../domain/jobs/taught-name.ts";
-import { hasLapsed } from "../domain/access/shared-address.ts";
+} from "#domain/reports/mail-queue.ts";
+import { hourMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Command } from "#state/commands.ts";
+import type { IdempotencyRecord } from "#state/storage/keys.ts";
 
 /**
  * How long a command's result is stored so that a retry can be answered from it (an idempotency record). A

@@ -1,15 +1,15 @@
 // Periodic maintenance. New ledger rows first wait in an outbox in the state store, and are copied from there
 // to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
-import type { BoxAccounting } from "../accounting.ts";
-import { type Books, Keeper, type Outbox, Verifier } from "../books/index.ts";
-import type { StartupCore } from "../core.ts";
-import type { Allowance } from "../domain/boxes/offline-allowance.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import { type Books, Keeper, type Outbox, Verifier } from "#books/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { findViolations } from "#state/invariants.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createRecordReader } from "#state/storage/records.ts";
 import { isOldQuotaAllowance, trimStore } from "./expired-record-cleanup.ts";
-import type { Log } from "../runtime/log.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import { findViolations } from "../state/invariants.ts";
-import { keys } from "../state/keys.ts";
-import { createRecordReader } from "../state/records.ts";
 
 /** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
 const verifyEveryMs = 60 * 60_000;

@@ -1,13 +1,13 @@
 // Takes from observers the secrets that they held before feature level 5 and do not need. Tells which of those, and
 // which of a stolen box's, have not been changed since.
-import type { Accounting } from "../accounting.ts";
-import type { Core, StartupCore } from "../core.ts";
-import type { BoxId } from "../domain/ids.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import { runEvery } from "../runtime/periodic-tasks.ts";
-import { libraryPassword } from "../settings/server-passwords.ts";
-import { forgetRefusedVoterSecrets } from "../settings/settings-file.ts";
-import { listedSecretsFrom } from "../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core, StartupCore } from "#core.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { libraryPassword } from "#settings/server-passwords.ts";
+import { forgetRefusedVoterSecrets } from "#settings/settings-file.ts";
+import { listedSecretsFrom } from "#state/feature-levels.ts";
 import { listSiteSecrets, type SecretParts, type SiteSecret } from "./site-secrets.ts";
 
 interface WithdrawalParts extends SecretParts, Pick<Core, "box"> {

@@ -1,16 +1,16 @@
 // Lists the secrets that the site has for other systems, and which boxes get each. Only a voter can read them all.
-import { openSecret, type SecretReader } from "../access/record-secrets.ts";
-import type { SecretOwner } from "../domain/access/secret-owner.ts";
-import { fileLayerOf } from "../domain/boxes/stored-settings.ts";
-import type { BoxId } from "../domain/ids.ts";
-import type { Secrets } from "../runtime/secrets.ts";
-import { isUsedByObserver, siteCertificateSetting } from "../settings/setting-secrets.ts";
-import { sharedSettings } from "../settings/settings-in-state.ts";
-import type { SharedSettings } from "../settings/shared-settings.ts";
-import { isSourceOfEveryBox } from "../state/voter-secrets.ts";
+import { openSecret, type SecretReader } from "#access/record-secrets.ts";
+import type { SecretOwner } from "#domain/access/secret-owner.ts";
+import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isUsedByObserver, siteCertificateSetting } from "#settings/setting-secrets.ts";
+import { sharedSettings } from "#settings/settings-in-state.ts";
+import type { SharedSettings } from "#settings/shared-settings.ts";
+import { isSourceOfEveryBox } from "#state/access/voter-secrets.ts";
 
 export interface SecretParts extends SecretReader {
-  readonly secrets: Pick<Secrets, "unseal" | "mac">;
+  readonly secrets: Pick<Secrets, "decrypt" | "mac">;
   readonly sharedSettings: Pick<SharedSettings, "state">;
 }
 
@@ -60,7 +60,7 @@ function* listOfSettings({ sharedSettings: { state }, accounting }: SecretParts)
       const observers = users.flatMap(({ id, found }) =>
         found.layer === fileLayerOf(id) || isUsedByObserver(state, found) ? id : [],
       );
-      const stored = users.slice(0, 1).map(({ found }) => state.sealedOf(found) ?? lost);
+      const stored = users.slice(0, 1).map(({ found }) => state.ciphertextOf(found) ?? lost);
       yield { kind, name, title: name, observers, stored };
     }
   }

@@ -1,5 +1,5 @@
 // Names whoever acted: a person, an API key, a program or a box.
-import { keyOfActor } from "../domain/access/api-key.ts";
+import { keyOfActor } from "#domain/access/api-key.ts";
 import { type Language, say } from "./say.ts";
 
 const programs = ["cli", "api", "kiosk", "anonymous", "backup"] as const;

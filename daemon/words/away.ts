@@ -1,7 +1,8 @@
 // The text that tells a user that a job's document is on an unreachable box.
+
+import type { AwayBox } from "#domain/boxes/away-box.ts";
 import { formatMoment } from "./format.ts";
 import { type Language, say } from "./say.ts";
-import type { AwayBox } from "../domain/boxes/away-box.ts";
 
 export type { AwayBox };
 

@@ -4,7 +4,7 @@ import {
   findBridgingPeriod,
   type PlaceCalendar,
   validateCalendar,
-} from "../domain/boxes/place-calendar.ts";
+} from "#domain/boxes/place-calendar.ts";
 import {
   addDays,
   type Calendar,
@@ -13,18 +13,18 @@ import {
   daysBetween,
   type Period,
   periodOn,
-} from "../domain/calendar.ts";
-import { assumesSummer, isYearly, withAssumedSummer } from "../domain/closures.ts";
-import { termKindOf } from "../domain/term-kind.ts";
+} from "#domain/calendar.ts";
+import { assumesSummer, isYearly, withAssumedSummer } from "#domain/closures.ts";
+import { termKindOf } from "#domain/term-kind.ts";
 import { dateFormat } from "./format.ts";
-import { toTime } from "./opening-hours.ts";
+import { toTime } from "./printing/opening-hours.ts";
 import { type Language, say } from "./say.ts";
 
 export {
   maxClosures,
   maxTerms,
   presetCalendar,
-} from "../domain/boxes/place-calendar.ts";
+} from "#domain/boxes/place-calendar.ts";
 export {
   addDays,
   type Calendar,
@@ -33,8 +33,9 @@ export {
   periodOn,
   schoolCalendar,
   splitByMonth,
-} from "../domain/calendar.ts";
-export { holidayRegions, isClosedOn, isYearly, withAssumedSummer } from "../domain/closures.ts";
+} from "#domain/calendar.ts";
+export { holidayRegions, isClosedOn, isYearly, withAssumedSummer } from "#domain/closures.ts";
+export { termKindOf } from "#domain/term-kind.ts";
 export {
   formatHoursOn,
   formatTimeOfDay,
@@ -45,9 +46,7 @@ export {
   listHoursOn,
   toLocalTime,
   weekdays,
-} from "./opening-hours.ts";
-
-export { termKindOf } from "../domain/term-kind.ts";
+} from "./printing/opening-hours.ts";
 
 /** Names a date, or a day of every year that is given as MM-DD. */
 export function formatCalendarDay(language: Language, day: string): string {

@@ -1,5 +1,5 @@
 // Describes in words how a card reader formats card numbers.
-import type { CardForm } from "../domain/printers/reader-profile.ts";
+import type { CardForm } from "#domain/printers/reader-profile.ts";
 import { fill, type Language, say } from "./say.ts";
 
 /** Describes a card format, as in "Hexadecimal, bytes reversed, turned into decimal, 10 digits". */

@@ -1,4 +1,4 @@
-// All translation catalogues. In the browser, `webui/shared/catalogues.ts` replaces this file so that only
+// All translation catalogues. In the browser, `webui/shared/languages/catalogues.ts` replaces this file so that only
 // one language is loaded.
 import { en, type Key } from "./en.ts";
 import { fr } from "./fr.ts";

@@ -1,11 +1,11 @@
 // Formats and parses amounts, dates and counts in the reader's language.
-import { daysBetween } from "../domain/calendar.ts";
-import { dayMs } from "../domain/time-units.ts";
-import { type Money, money, showMoney } from "../domain/money/money.ts";
-import { readTypedAmount } from "../domain/money/typed-amount.ts";
-import type { Language } from "./say.ts";
-import { placeCharges } from "./place-usage.ts";
+import { daysBetween } from "#domain/calendar.ts";
+import { type Money, money, showMoney } from "#domain/money/money.ts";
+import { readTypedAmount } from "#domain/money/typed-amount.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { localeOf } from "./languages.ts";
+import { placeCharges } from "./place-usage.ts";
+import type { Language } from "./say.ts";
 
 /**
  * Formats money, as in 0,15 €, €0.15 or ¥15. It uses the currency's usual decimals, or more if the amount has

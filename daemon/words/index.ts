@@ -1,10 +1,10 @@
 // The public interface of the translation module: the languages and the functions that look up texts.
 
-export { firstPartOf } from "../domain/jobs/job-parts.ts";
-export { includesGroup } from "../domain/people/group-nesting.ts";
-export { foldForSearch } from "../domain/search-text.ts";
-export { suggestUnusedName } from "../domain/unused-name.ts";
-export { watermarkNumberPattern } from "../domain/jobs/watermark.ts";
+export { firstPartOf } from "#domain/jobs/job-parts.ts";
+export { watermarkNumberPattern } from "#domain/jobs/watermark.ts";
+export { includesGroup } from "#domain/people/group-nesting.ts";
+export { foldForSearch } from "#domain/search-text.ts";
+export { suggestUnusedName } from "#domain/unused-name.ts";
 export type { Key } from "./en.ts";
 export {
   allLanguages,

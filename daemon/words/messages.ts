@@ -1,22 +1,22 @@
 // Builds the text of a notification to a user. Pure.
-import { driverOptions } from "../domain/jobs/driver-file.ts";
-import { asksForAnswer } from "../domain/jobs/job-question.ts";
-import { money } from "../domain/money/money.ts";
-import type { Purse } from "../domain/limits/purse.ts";
-import { type Refusal, type RefusalCode, refuse } from "../domain/refusal.ts";
+import { driverOptions } from "#domain/jobs/driver-file.ts";
+import { asksForAnswer } from "#domain/jobs/job-question.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { money } from "#domain/money/money.ts";
+import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { isOwnReason } from "#domain/reports/own-reasons.ts";
 import {
   approvalStepOf,
   asksAboutOldCards,
   isAboutNewCard,
   type Message,
-} from "../domain/reports/user-notification.ts";
+} from "#domain/reports/user-notification.ts";
 import { formatMoney, formatTime } from "./format.ts";
 import { type Language, say } from "./index.ts";
-import { purseLabel } from "./purses.ts";
-import { refusalSentence } from "./refusal-sentence.ts";
-import { sizeText } from "./size-change.ts";
-import { isOwnReason } from "../domain/reports/own-reasons.ts";
+import { purseLabel } from "./money/purses.ts";
 import { placeCharges } from "./place-usage.ts";
+import { sizeText } from "./printing/size-change.ts";
+import { refusalSentence } from "./problems/refusal-sentence.ts";
 
 /**
  * Returns a notification's text. `title` is the document's title, already escaped by the caller as needed.

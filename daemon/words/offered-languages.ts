@@ -1,5 +1,5 @@
 // The languages that a place offers, and the one in which it writes to a person.
-import type { PlaceDescription } from "../domain/boxes/establishment.ts";
+import type { PlaceDescription } from "#domain/boxes/establishment.ts";
 import { allLanguages, type Language, languageOf, toFullLanguage } from "./languages.ts";
 
 export interface Place {

@@ -6,4 +6,4 @@ export {
   type OwnField,
   ownFields,
   personFields,
-} from "../domain/people/person-fields.ts";
+} from "#domain/people/person-fields.ts";

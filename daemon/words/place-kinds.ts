@@ -1,24 +1,24 @@
 // Describes what a change of the kind of place changes, and gives pages the presets of each kind.
 import {
   isWalkIn,
+  optionalTabs,
   type PlaceKind,
   placePresets,
   type TabTopic,
-  optionalTabs,
-} from "../domain/boxes/place-kind.ts";
+} from "#domain/boxes/place-kind.ts";
 import { formatCalendarDay } from "./calendar.ts";
 import { type Language, say } from "./say.ts";
 
-export { firstStepsOf } from "../domain/boxes/first-steps.ts";
+export { firstStepsOf } from "#domain/boxes/first-steps.ts";
 export {
   isWalkIn,
-  type PlaceKind,
   type OptionalTab,
+  optionalTabs,
+  type PlaceKind,
   placeKinds,
   placePresets,
   type TabTopic,
-  optionalTabs,
-} from "../domain/boxes/place-kind.ts";
+} from "#domain/boxes/place-kind.ts";
 
 /** Says what another kind changes, and which of its usual settings it leaves to the administrator. */
 export function describeKindChange(

@@ -1,8 +1,8 @@
 // The usage of the place that this process or page serves: its region, its paper, and whether it charges.
 // Every text, date and paper follows it, so it is kept here rather than passed to each.
-import type { PlaceUsage } from "../domain/boxes/establishment.ts";
-import type { OfficePaper } from "../domain/boxes/region.ts";
-import { defined } from "../domain/defined.ts";
+import type { PlaceUsage } from "#domain/boxes/establishment.ts";
+import type { OfficePaper } from "#domain/boxes/region.ts";
+import { defined } from "#domain/defined.ts";
 
 export {
   currencyByRegion,
@@ -10,7 +10,7 @@ export {
   officePapers,
   paperOfRegion,
   regions,
-} from "../domain/boxes/region.ts";
+} from "#domain/boxes/region.ts";
 
 let usage: PlaceUsage = {};
 

@@ -1,6 +1,6 @@
 // Fits a text of the catalogues to the place: its spelling, its paper, and whether it charges. A text is fitted
 // before its placeholders are filled, so names and titles stay as they were typed.
-import { spellsAmerican } from "../domain/boxes/region.ts";
+import { spellsAmerican } from "#domain/boxes/region.ts";
 import type { Language } from "./languages.ts";
 import { placeCharges, placeUsage } from "./place-usage.ts";
 

@@ -27,7 +27,7 @@ export function reasonsSentence(language: Language, reasons: readonly string[]):
 export const stopReasonsSentence = (language: Language, reason = ""): string =>
   [...new Set(reason.split(", ").flatMap((keyword) => reasonSentence(language, keyword) ?? []))].join(", ");
 
-/** Explains why a charge could not be verified (see `daemon/domain/jobs/page-count-evidence.ts`). */
+/** Explains why a charge could not be verified (see `daemon/domain/jobs/charges/page-count-evidence.ts`). */
 export function reviewSentence(language: Language, review: string): string | undefined {
   const key = `review.${review}`;
   return isKey(key) ? fill(language, key, {}) : undefined;

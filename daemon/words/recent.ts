@@ -1,10 +1,10 @@
 // Formats past times in relative terms. It is separate from format.ts so that the portal's and kiosk's first
 // pages need not load it.
 
-import { dayMs } from "../domain/time-units.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { dateFormat, formatDay, formatMoment, formatTime, formatWhen } from "./format.ts";
-import type { Language } from "./say.ts";
 import { localeOf } from "./languages.ts";
+import type { Language } from "./say.ts";
 
 const agoFormats = new Map<Language, Intl.RelativeTimeFormat>();
 function agoFormat(language: Language): Intl.RelativeTimeFormat {

@@ -1,11 +1,12 @@
 // Looks up a text in a translation catalogue, picks its plural form and fills in its {placeholders}. All
 // user-facing texts come from the catalogues.
+
+import type { PlaceKind } from "#domain/boxes/place-kind.ts";
 import { catalogueOf, catalogues } from "./catalogues.ts";
 import type { Key, Words } from "./en.ts";
-import type { Placeholders } from "./shape.ts";
-import type { PlaceKind } from "../domain/boxes/place-kind.ts";
-import { type Language, locales, localeOf } from "./languages.ts";
+import { type Language, localeOf, locales } from "./languages.ts";
 import { fitToPlace } from "./place-wording.ts";
+import type { Placeholders } from "./shape.ts";
 
 export { type Language, languageOf, languages } from "./languages.ts";
 

@@ -1,13 +1,14 @@
 // Translates the settings' labels, descriptions and values. The box does this itself, so web pages need not
 // load these texts.
-import { settings as en } from "./en/settings.ts";
+
 import { sections as enSections } from "./en/setting-sections.ts";
+import { settings as en } from "./en/settings.ts";
+import { sections as frSections } from "./fr/setting-sections.ts";
 import { musts } from "./fr/setting-values.ts";
 import { settings as fr } from "./fr/settings.ts";
-import { sections as frSections } from "./fr/setting-sections.ts";
-import { fill, type Language, typeset } from "./say.ts";
 import { type FullLanguage, toFullLanguage } from "./languages.ts";
 import { respell } from "./place-wording.ts";
+import { fill, type Language, typeset } from "./say.ts";
 
 /** A setting as `config/` describes it, in English. */
 export interface DescribedSetting {

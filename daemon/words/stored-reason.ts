@@ -1,5 +1,5 @@
 // Puts the reason of a ledger row or a record into the reader's language.
-import { isOwnReason } from "../domain/reports/own-reasons.ts";
+import { isOwnReason } from "#domain/reports/own-reasons.ts";
 import { type Language, say } from "./say.ts";
 
 /** Translates a reason that a box wrote. What somebody typed stays as it is. */

@@ -1,5 +1,5 @@
 // Chooses the texts that call a term what it is at this place: a term, a semester, a quarter or a period.
-import { termKindOf } from "../domain/term-kind.ts";
+import { termKindOf } from "#domain/term-kind.ts";
 import type { Key } from "./en.ts";
 import { isKey } from "./say.ts";
 

@@ -1,7 +1,7 @@
 // Writes a list of components as CycloneDX 1.6 (JSON), and as a table for people.
 import { createHash } from "node:crypto";
-import { dateOf } from "../../daemon/runtime/clock.ts";
-import about from "../../package.json" with { type: "json" };
+import about from "#package.json" with { type: "json" };
+import { dateOf } from "#runtime/clock.ts";
 
 type Licence = { readonly expression: string } | { readonly license: { readonly name: string } };
 

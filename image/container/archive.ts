@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { dateOf } from "../../daemon/runtime/clock.ts";
+import { dateOf } from "#runtime/clock.ts";
 import type { Architecture } from "../architectures.ts";
 import { digestOf } from "../build-command.ts";
 

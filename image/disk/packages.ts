@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { link, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { OfficePackage } from "../../daemon/printing/documents/convert/pdf-converters.ts";
+import type { OfficePackage } from "#printing/documents/convert/pdf-converters.ts";
 import type { Architecture } from "../architectures.ts";
 import { digestOf } from "../build-command.ts";
 

@@ -7,7 +7,7 @@ import { copyFile, mkdir, mkdtemp, readdir, rm, truncate, utimes, writeFile } fr
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import process from "node:process";
-import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
+import { formatGrubEnvironment } from "#update-format/boot-choice.ts";
 import type { Architecture } from "../architectures.ts";
 import { loaderPackagesOf, loaderSettingsOf } from "./loader.ts";
 import { findPackageFile } from "./packages.ts";

@@ -60,14 +60,14 @@ test("the linter reports each forbidden global in product code", (t) => {
 
 test("the linter forbids reading the clock in low-level modules, timers in helper processes and sleeping in tests", (t) => {
   const found = findDeniedGlobals(t, {
-    "cluster/feed.ts": fileUsing("Date"),
+    "cluster/feed/feed.ts": fileUsing("Date"),
     "devices/readers/serial-line/driver.ts": fileUsing("setTimeout"),
     "config/schema.ts": fileUsing("process"),
     "daemon/printing/documents/inspect/pdf-child.ts": `${fileUsing("process")}export const later = setTimeout;\n`,
     "test/daemon/ipp/server.test.ts": `${fileUsing("process")}export const later = setTimeout;\n`,
   });
   assert.deepEqual(found, [
-    "cluster/feed.ts Date",
+    "cluster/feed/feed.ts Date",
     "config/schema.ts process",
     "daemon/printing/documents/inspect/pdf-child.ts setTimeout",
     "devices/readers/serial-line/driver.ts setTimeout",

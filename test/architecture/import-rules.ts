@@ -242,7 +242,7 @@ const startupRules: readonly IForbiddenRuleType[] = [
     // years gives the box a clock of its own.
     from: {
       pathNot:
-        "^(daemon/main|test/e2e/box-host|test/bench/overview|test/bench/university/tiny-campus|test/daemon/school-years\\.test)\\.ts$",
+        "^(daemon/main|test/e2e/support/box-host|test/bench/overview|test/bench/university/tiny-campus|test/daemon/school-years\\.test)\\.ts$",
     },
     to: { path: "^daemon/box\\.ts$", ...valuesOnly },
   },

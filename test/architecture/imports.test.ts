@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
-import { isSweep } from "../runner/sweeps.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { folderCircleRule } from "./folder-circles.ts";
 import { importRules } from "./import-rules.ts";
 import { cruiseTree } from "./imports.ts";
@@ -64,8 +64,8 @@ interface PlantedImports {
 
 const planted: Readonly<Record<string, PlantedImports>> = {
   "domain-imports-only-domain": {
-    forbidden: [typeImport("daemon/domain/jobs/price.ts", "daemon/state/keys.ts")],
-    allowed: [valueImport("daemon/domain/jobs/price.ts", "daemon/domain/money/money.ts")],
+    forbidden: [typeImport("daemon/domain/jobs/charges/price.ts", "daemon/state/storage/keys.ts")],
+    allowed: [valueImport("daemon/domain/jobs/charges/price.ts", "daemon/domain/money/money.ts")],
   },
   "state-imports-only-state-and-domain": {
     forbidden: [typeImport("daemon/state/view.ts", "daemon/runtime/clock.ts")],

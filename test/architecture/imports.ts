@@ -19,6 +19,12 @@ const roots = ["daemon", "cluster", "devices", "config", "webui", "image", "test
 /** Loaded once, because loading it lists every file of the project. */
 const tsConfig = extractTSConfig(join(import.meta.dirname, "../../tsconfig.json"));
 
+/** The paths by which pages import from the daemon. */
+const listPageAliases = (root: string): Record<string, string> =>
+  Object.fromEntries(
+    ["contract.ts", "features", "http", "words"].map((name) => [`#${name}`, join(root, "daemon", name)]),
+  );
+
 /**
  * Checks the imports under `root`. `modules` counts our files that were parsed; 0 would mean that the parser
  * no longer understands TypeScript.
@@ -29,7 +35,7 @@ export async function cruiseTree(root: string): Promise<{ modules: number; broke
   const reply = await cruise(
     present,
     { ...importOptions, ruleSet, validate: true, baseDir: root },
-    undefined,
+    { alias: listPageAliases(root) },
     { tsConfig },
   );
   const result = reply.output as ICruiseResult;

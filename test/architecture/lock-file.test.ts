@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import about from "../../package.json" with { type: "json" };
+import about from "#package.json" with { type: "json" };
 
 test("each overridden library is in the lock file once", () => {
   const lock = JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8"));

@@ -7,10 +7,10 @@ import { test } from "node:test";
 
 /** The files that encrypt with the key of all boxes, once for each call, by where the result goes. */
 const sealingCalls: Readonly<Record<string, readonly string[]>> = {
-  "to voters: under /k/, or through daemon/state/voter-secrets.ts": [
+  "to voters: under /k/, or through daemon/state/access/voter-secrets.ts": [
     "features/backup/nightly-backup-setup.ts", // the passphrase
     "features/backup/nightly-backup-setup.ts", // the folder's password
-    "features/integrations/webhooks/sealed-address.ts",
+    "features/integrations/webhooks/encrypted-address.ts",
     "features/integrations/webhooks/setup.ts",
     "features/network/certificates/site-certificate.ts", // the ACME account
     "features/payments/contracts.ts",
@@ -27,7 +27,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
     "features/jobs/clouds/clouds.ts", // a person's app password
     "features/printers/printer-accounting.ts",
     "features/printers/printer-setup.ts", // SNMP keys
-    "features/scans/preferences.ts",
+    "features/scans/destinations/preferences.ts",
     "features/scans/scan-setup.ts",
   ],
   "to every box, as data about people that opens no other system": [
@@ -35,7 +35,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
     ...Array<string>(5).fill("features/sign-in/providers/single-sign-on.ts"),
   ],
   "to this box's own files or settings, or to a browser": [
-    "boxes/former-members.ts", // the proof of a takeover
+    "boxes/membership/former-members.ts", // the proof of a takeover
     "features/jobs/clouds/clouds.ts", // the ticket of a sign-in
     "features/lists/imported-pins.ts",
     "features/network/certificates/kept-certificate.ts",
@@ -50,7 +50,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
 test("every call that encrypts a secret is listed with the boxes that get it", () => {
   const daemon = join(import.meta.dirname, "../../daemon");
   const found = globSync("**/*.ts", { cwd: daemon }).flatMap((file) =>
-    Array.from(readFileSync(join(daemon, file), "utf8").matchAll(/\bsecrets\.seal\b/g), () => file),
+    Array.from(readFileSync(join(daemon, file), "utf8").matchAll(/\bsecrets\.encrypt\b/g), () => file),
   );
   assert.deepEqual(found.sort(), Object.values(sealingCalls).flat().sort());
 });

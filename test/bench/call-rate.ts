@@ -1,5 +1,5 @@
 // Measures how many calls complete in a given time.
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 /**
  * Returns calls per second over `ms`, with `lanes` concurrent loops. `act` receives the number of earlier

@@ -1,6 +1,6 @@
 // Benchmarks a cluster of three real boxes on this machine, and reports each result beside its target or
 // baseline.
-import { etcdBinary } from "../setup/etcd.ts";
+import { etcdBinary } from "#test/setup/etcd.ts";
 import { measureClusterGrowth } from "./cluster/growing.ts";
 import { measureHotAccount } from "./cluster/hot-account.ts";
 import { measureJournalDrain } from "./cluster/journal.ts";

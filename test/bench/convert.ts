@@ -7,12 +7,12 @@ import { createReadStream } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ConversionSpec } from "../../daemon/domain/jobs/conversion-plan.ts";
-import { type Conversion, createConversion } from "../../daemon/printing/documents/convert/conversion.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import { findProgram } from "../../daemon/runtime/sandbox.ts";
-import { fixture } from "../fixtures/make.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { type Conversion, createConversion } from "#printing/documents/convert/conversion.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { findProgram } from "#runtime/sandbox.ts";
+import { fixture } from "#test/fixtures/make.ts";
 import type { Figure } from "./figure.ts";
 
 const pages = 100;

@@ -1,6 +1,6 @@
 // Simulates a copier that counts seven copies with seven pulses. Measures how soon the copies appear, at the
 // price of a copy, in the usage chart of the user who has left the copier.
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type BoxProcess,
   fetchEndedJobs,
@@ -9,11 +9,11 @@ import {
   removeDirectory,
   startBoxProcess,
   until,
-} from "../e2e/box-process.ts";
-import { pressKeys, waitForScreen } from "../e2e/hall.ts";
-import { signInToOwnPage } from "../e2e/own-page.ts";
-import { startModule } from "../fakes/io-module.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { signInToOwnPage } from "#test/e2e/support/browser/own-page.ts";
+import { pressKeys, waitForScreen } from "#test/e2e/support/hall.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const pages = 7;

@@ -1,21 +1,22 @@
 // Benchmarks the business logic without any I/O: credit is reserved and charged for one job after another, on
 // one thread.
 
-import { plainTicket } from "../../daemon/domain/jobs/document.ts";
-import { type JobId, userAccount } from "../../daemon/domain/ids.ts";
-import { currencyUnit, money } from "../../daemon/domain/money/money.ts";
-import type { Rule } from "../../daemon/domain/limits/print-rule.ts";
-import type { QuotaOwner } from "../../daemon/domain/limits/quota.ts";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../daemon/domain/jobs/reservation.ts";
-import { decide } from "../../daemon/state/decide/index.ts";
-import { keys } from "../../daemon/state/keys.ts";
-import { PeopleIndex } from "../../daemon/state/people-index.ts";
-import { answerQuery } from "../../daemon/state/queries.ts";
-import type { StateReader } from "../../daemon/state/reader.ts";
-import { View } from "../../daemon/state/transaction-view.ts";
-import { allocate, setBudget, setPayer } from "../daemon/state/limits/budget-fixtures.ts";
-import { setQuota } from "../daemon/state/limits/counted-jobs.ts";
+import { type JobId, userAccount } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { currencyUnit, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { decide } from "#state/decide/index.ts";
+import { PeopleIndex } from "#state/people/people-index.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import { allocate, setBudget, setPayer } from "#test/daemon/state/limits/budget-fixtures.ts";
+import { setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
 import {
   amelie,
   asAmelie,
@@ -27,10 +28,9 @@ import {
   jobOf,
   operator,
   printedEvidence,
-} from "../daemon/state/school.ts";
-import { box, type World } from "../daemon/state/world.ts";
+} from "#test/daemon/state/school.ts";
+import { box, type World } from "#test/daemon/state/world.ts";
 import type { Figure } from "./figure.ts";
-import { finishAtOnce } from "../../daemon/domain/long-work.ts";
 
 const releases = 60_000;
 /**

@@ -1,7 +1,7 @@
 // Benchmarks importing users from a directory and from a workbook while the box prints for other users.
 import { readFile } from "node:fs/promises";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type BoxProcess,
   furnishBox,
@@ -10,10 +10,10 @@ import {
   removeDirectory,
   startBoxProcess,
   until,
-} from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
-import { workbook } from "../fixtures/workbook.ts";
+} from "#test/e2e/support/box-process.ts";
+import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { workbook } from "#test/fixtures/workbook.ts";
 import { type Figure, figureAtMost, median, quantile } from "./figure.ts";
 import { measureReleaseToFirstByte } from "./people.ts";
 

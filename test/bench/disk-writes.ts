@@ -1,9 +1,9 @@
 // Measures how much a box writes to its disk in a day with a thousand jobs, excluding documents, because
 // writes wear out flash memory.
 import { readFile } from "node:fs/promises";
-import { money } from "../../daemon/domain/money/money.ts";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { money } from "#domain/money/money.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type BoxProcess,
   furnishBox,
@@ -11,8 +11,8 @@ import {
   printJob,
   removeDirectory,
   startBoxProcess,
-} from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 import { measureReleaseToFirstByte } from "./people.ts";
 import { waitUntilProcessIdle } from "./print-job.ts";

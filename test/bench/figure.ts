@@ -1,5 +1,5 @@
 // Types for benchmark results ("figures"), and the format in which they are printed.
-import { defined } from "../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 /**
  * One row of the benchmark table. `bound` is either a baseline measured in the same run or a fixed target.
  */

@@ -3,28 +3,23 @@
 // advanced clock, removes the expired ones.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import {
-  createExecutor,
-  type EmbeddedStore,
-  followProjection,
-  openEmbeddedStore,
-} from "../../cluster/index.ts";
-import { BoxAccounting } from "../../daemon/accounting.ts";
-import { anonymizeActionId, Keeper, openBooks } from "../../daemon/books/index.ts";
-import { openAccount } from "../../daemon/domain/money/account.ts";
-import { type BoxId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/limits/quota.ts";
-import type { User } from "../../daemon/domain/people/user.ts";
-import { trimStore } from "../../daemon/upkeep/expired-record-cleanup.ts";
-import { removeLeavers } from "../../daemon/features/privacy/leaver-removal.ts";
-import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
-import { createLog } from "../../daemon/runtime/log.ts";
-import { newSalt, systemRandom } from "../../daemon/runtime/random.ts";
-import type { Command, Outcome } from "../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
-import { type Key, keys, type Meta } from "../../daemon/state/keys.ts";
-import type { Stamp } from "../../daemon/state/transaction-view.ts";
-import { newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import { BoxAccounting } from "#accounting.ts";
+import { anonymizeActionId, Keeper, openBooks } from "#books/index.ts";
+import { createExecutor, type EmbeddedStore, followProjection, openEmbeddedStore } from "#cluster/index.ts";
+import { type BoxId, type UserId, userAccount } from "#domain/ids.ts";
+import { openQuotaAccount, quotaAccount, quotaUnits } from "#domain/limits/quota.ts";
+import { openAccount } from "#domain/money/account.ts";
+import type { User } from "#domain/people/user.ts";
+import { removeLeavers } from "#features/privacy/leaver-removal.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { newSalt, systemRandom } from "#runtime/random.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
+import { type Key, keys, type Meta } from "#state/storage/keys.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
+import { newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 20_000;

@@ -1,7 +1,7 @@
 // Measures release latency while a 4 GB document is being uploaded; the box refuses the upload once it
 // exceeds the size limit.
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type BoxProcess,
   fetchEndedJobs,
@@ -11,8 +11,8 @@ import {
   removeDirectory,
   startBoxProcess,
   until,
-} from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost, median } from "./figure.ts";
 
 const floodBytes = 4 * 1024 ** 3;

@@ -6,8 +6,8 @@ import {
   newDirectory,
   removeDirectory,
   startBoxProcess,
-} from "../e2e/box-process.ts";
-import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+} from "#test/e2e/support/box-process.ts";
+import { noCupsd, startCupsd } from "#test/fakes/cupsd.ts";
 import type { Figure } from "./figure.ts";
 import {
   boxPeer,

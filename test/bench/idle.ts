@@ -1,10 +1,10 @@
 // Counts how often an idle box with a printer and a terminal wakes the processor, alone and as one of three voters.
 import { readdirSync, readFileSync } from "node:fs";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnishBox } from "../e2e/box-process.ts";
-import { formCluster, startBoxes } from "../e2e/boxes.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { etcdBinary } from "../setup/etcd.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { furnishBox } from "#test/e2e/support/box-process.ts";
+import { formCluster, startBoxes } from "#test/e2e/support/boxes.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { etcdBinary } from "#test/setup/etcd.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 /** By then V8 has collected what the start and the set-up left. */

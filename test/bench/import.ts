@@ -2,9 +2,9 @@
 // sends it, and undoing the import. Then imports 5 000 users from a Gespage workbook, whose credit must
 // arrive to the cent.
 import { readFile } from "node:fs/promises";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type BoxProcess, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { workbook } from "../fixtures/workbook.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { type BoxProcess, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { workbook } from "#test/fixtures/workbook.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 20_000;

@@ -5,12 +5,12 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { setPriority } from "node:os";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
-import { createInspection, type Inspection } from "../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { createLog } from "../../daemon/runtime/log.ts";
-import { findProgram } from "../../daemon/runtime/sandbox.ts";
-import { type Fixture, fixture } from "../fixtures/make.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { findProgram } from "#runtime/sandbox.ts";
+import { type Fixture, fixture } from "#test/fixtures/make.ts";
 import { type Figure, median } from "./figure.ts";
 
 const batch = 100;

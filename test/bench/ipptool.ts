@@ -4,10 +4,10 @@
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { furnishBox, hallConfig, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { fixture } from "../fixtures/make.ts";
-import { runSuite, type SuiteOptions, writeCorrectedAttributesSuite } from "../setup/ipptool.ts";
+import { furnishBox, hallConfig, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { runSuite, type SuiteOptions, writeCorrectedAttributesSuite } from "#test/setup/ipptool.ts";
 import type { Figure } from "./figure.ts";
 
 interface Suite {

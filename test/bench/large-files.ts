@@ -1,10 +1,10 @@
 // Measures how far a box's resident memory rises while it reads a list or a print log at its limits. Each
 // file goes to a new box.
 import { readFile, writeFile } from "node:fs/promises";
-import { errorMessage } from "../../daemon/domain/error-message.ts";
-import { maxRows, maxUploadBytes } from "../../daemon/runtime/sheets/sheet-limits.ts";
-import { type BoxProcess, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { buildWorkbook } from "../fixtures/workbooks.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { maxRows, maxUploadBytes } from "#runtime/sheets/sheet-limits.ts";
+import { type BoxProcess, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { buildWorkbook } from "#test/fixtures/workbooks.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const maxGrowthMib = 256;

@@ -3,9 +3,9 @@
 // indexes are built afterwards, which is fastest in SQLite.
 import { hash } from "node:crypto";
 import type { SQLInputValue } from "node:sqlite";
-import { computeChainHash, toCanonicalJson } from "../../daemon/books/hash-chain.ts";
-import { BooksFile } from "../../daemon/books/ledger-database.ts";
-import { insertReportSql } from "../../daemon/books/schema.ts";
+import { computeChainHash, toCanonicalJson } from "#books/hash-chain.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { insertReportSql } from "#books/schema.ts";
 
 export interface LargeLedger {
   readonly file: string;

@@ -1,9 +1,9 @@
 // Measures a box's longest event-loop stall, as its own monitor reports it, while it receives and inspects 48
 // MB scans and hundreds of small jobs.
 import { readFile } from "node:fs/promises";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { fixture } from "../fixtures/make.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { fixture } from "#test/fixtures/make.ts";
 import { type Figure, figureAtMost, maxStallMs } from "./figure.ts";
 import { boxPeer, roomyConfig, sendJobs, waitUntilProcessIdle } from "./print-job.ts";
 

@@ -1,17 +1,23 @@
 // Measures the time from a print until the notification to its owner reaches the mail server.
 
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnishBox, hallConfig, printJob, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import {
+  furnishBox,
+  hallConfig,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+} from "#test/e2e/support/box-process.ts";
 import {
   pressKeys,
   releaseWithCard,
   waitForEndedJobs,
   waitForPricedJobs,
   waitForScreen,
-} from "../e2e/hall.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { startSmtpServer } from "../fakes/smtp-server.ts";
+} from "#test/e2e/support/hall.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost, median } from "./figure.ts";
 
 const prints = 8;

@@ -3,10 +3,10 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
-import { findRecognizer } from "../../daemon/features/scans/recognition/recognition-process.ts";
-import { findSandbox } from "../../daemon/runtime/sandbox.ts";
-import { extractText, joinSheets, type SheetOptions, scanSheet } from "../fixtures/scanned-text.ts";
-import { toolPath } from "../setup/tools.ts";
+import { findRecognizer } from "#features/scans/recognition/recognition-process.ts";
+import { findSandbox } from "#runtime/sandbox.ts";
+import { extractText, joinSheets, type SheetOptions, scanSheet } from "#test/fixtures/scanned-text.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const prose = `Le conseil de classe se réunira mardi dans la grande salle du premier étage où les délégués

@@ -6,10 +6,10 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sumBy } from "../../daemon/domain/sum.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { findProgram, findSandbox, niceness } from "../../daemon/runtime/sandbox.ts";
-import { listProcessTree } from "../daemon/printing/documents/inspect/inspection-fixture.ts";
+import { sumBy } from "#domain/sum.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { findProgram, findSandbox, niceness } from "#runtime/sandbox.ts";
+import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
 import {
   type BoxProcess,
   furnishBox,
@@ -17,9 +17,9 @@ import {
   printJob,
   removeDirectory,
   startBoxProcess,
-} from "../e2e/box-process.ts";
-import { waitForEndedJobs } from "../e2e/hall.ts";
-import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { waitForEndedJobs } from "#test/e2e/support/hall.ts";
+import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, median } from "./figure.ts";
 import { roomyConfig } from "./print-job.ts";
 

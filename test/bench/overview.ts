@@ -2,9 +2,9 @@
 // The box runs in this process, so that the processor time of each turn of its event loop can be read.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { openEmbeddedStore } from "../../cluster/index.ts";
-import { startBox } from "../../daemon/box.ts";
-import { yieldToEventLoop } from "../../daemon/runtime/event-loop.ts";
+import { startBox } from "#box.ts";
+import { openEmbeddedStore } from "#cluster/index.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import {
   connectToBox,
   furnishBox,
@@ -12,8 +12,8 @@ import {
   newDirectory,
   removeDirectory,
   type TestBox,
-} from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost, maxStallMs, median } from "./figure.ts";
 import { enrolPupils, maxPupils } from "./pupils.ts";
 

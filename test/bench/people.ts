@@ -2,19 +2,19 @@
 // the printer. The box has ten thousand users and a thousand held jobs, and is measured from outside through
 // its socket, with an IPP printer.
 import { readFile } from "node:fs/promises";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type BoxProcess,
-  type TestBox,
   furnishBox,
   hallConfig,
   printJob,
   removeDirectory,
   startBoxProcess,
+  type TestBox,
   until,
-} from "../e2e/box-process.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import type { Figure } from "./figure.ts";
 import { idleMemoryMb } from "./idle-memory.ts";
 

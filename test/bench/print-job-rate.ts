@@ -4,9 +4,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { noCupsd, startCupsd } from "#test/fakes/cupsd.ts";
 import type { Figure } from "./figure.ts";
 import {
   boxPeer,

@@ -1,10 +1,10 @@
 // Measures how long a box takes to take over two hundred print queues of a real CUPS server, and to hand them
 // back to that server. The time that CUPS itself spends writing its file is excluded.
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { noCupsd } from "#test/fakes/cupsd.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { readSavedQueues, startPrintServer } from "#test/fakes/printers/cups-server.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const queues = 200;

@@ -1,11 +1,11 @@
 // Writes up to a hundred thousand users straight into a store, which is much faster than adding them by
 // commands.
-import type { StateStore } from "../../cluster/index.ts";
-import { openAccount } from "../../daemon/domain/money/account.ts";
-import { type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import { money } from "../../daemon/domain/money/money.ts";
-import type { User } from "../../daemon/domain/people/user.ts";
-import { keys } from "../../daemon/state/keys.ts";
+import type { StateStore } from "#cluster/index.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
 
 export const maxPupils = 100_000;
 /** Users per transaction: each user takes three store keys, and the store allows 512 keys per transaction. */

@@ -6,9 +6,14 @@ import { readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { ReportName } from "../../daemon/domain/reports/report.ts";
-import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
-import { addPerson, type BoxProcess, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import type { ReportName } from "#domain/reports/report.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
+import {
+  addPerson,
+  type BoxProcess,
+  removeDirectory,
+  startBoxProcess,
+} from "#test/e2e/support/box-process.ts";
 import { type Figure, figureAtMost, quantile } from "./figure.ts";
 import { writeLedger } from "./large-ledger.ts";
 import { roomyConfig, waitUntilProcessIdle } from "./print-job.ts";

@@ -3,9 +3,9 @@
 // `--profile` are options of the benchmark `university`.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";
-import { checkDebianPackages } from "../setup/debian.ts";
-import { installEtcd } from "../setup/etcd.ts";
+import { prepareBundledBoxes } from "#test/e2e/support/bundled-boxes.ts";
+import { checkDebianPackages } from "#test/setup/debian.ts";
+import { installEtcd } from "#test/setup/etcd.ts";
 import { runBenchmarks } from "./cluster.ts";
 import { runBenchmarks as convert } from "./convert.ts";
 import { runBenchmarks as copier } from "./copier.ts";

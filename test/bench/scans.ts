@@ -1,12 +1,18 @@
 // Measures how long a scan of 100 pages takes from a terminal's scanner into a folder of a file server.
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnishBox, hallConfig, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
-import { startEsclScanner } from "../fakes/escl-scanner.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { scannedPage } from "../fakes/scanned-page.ts";
-import { startFileServer } from "../fakes/smbd.ts";
+import { systemClock } from "#runtime/clock.ts";
+import {
+  furnishBox,
+  hallConfig,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "#test/e2e/support/box-process.ts";
+import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { startFileServer } from "#test/fakes/smbd.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const pages = 100;

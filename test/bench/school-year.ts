@@ -1,7 +1,7 @@
 // Benchmarks the start of a new school year for 8 000 users as one action from the console (new classes,
 // leavers, credit, a quota), and undoing it.
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 8_000;

@@ -3,10 +3,10 @@
 import { createSecretKey } from "node:crypto";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { JobId } from "../../daemon/domain/ids.ts";
-import { SmallFileWriter } from "../../daemon/printing/spool/small-file-writer.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
+import type { JobId } from "#domain/ids.ts";
+import { SmallFileWriter } from "#printing/spool/small-file-writer.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom, uuidv7 } from "#runtime/random.ts";
 
 const key = createSecretKey(systemRandom.bytes(32));
 const writer = new SmallFileWriter(process.argv[2] ?? ".", { wrap: key, person: key }, systemClock);

@@ -4,15 +4,15 @@ import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { plainTicket } from "../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, QueueName, UserId } from "../../daemon/domain/ids.ts";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
-import { createIntake, type Intake } from "../../daemon/printing/jobs/intake.ts";
-import type { Submission } from "../../daemon/printing/jobs/submission.ts";
-import { Spool } from "../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { createLog } from "../../daemon/runtime/log.ts";
-import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
+import type { BoxId, JobId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createIntake, type Intake } from "#printing/jobs/intake.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import { Spool } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom, uuidv7 } from "#runtime/random.ts";
 
 export interface Bench {
   readonly name: string;

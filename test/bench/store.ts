@@ -11,8 +11,8 @@ import {
   type Projection,
   type StateStore,
   type Transaction,
-} from "../../cluster/index.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+} from "#cluster/index.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { measureCallRate } from "./call-rate.ts";
 import type { Figure } from "./figure.ts";
 

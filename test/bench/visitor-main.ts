@@ -1,6 +1,6 @@
 // Separate process that repeats one request to a box, and prints the latencies in ms when its stdin closes.
 import { request } from "node:http";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 const [, , socketPath = "", path = "/"] = process.argv;
 const pauseMs = 20;

@@ -2,18 +2,15 @@
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { tmpdir } from "node:os";
-import type { ConversionSpec } from "../../daemon/domain/jobs/conversion-plan.ts";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
-import { createConversion, type SourceDocument } from "../../daemon/printing/documents/convert/conversion.ts";
-import {
-  type HeldDocument,
-  streamHeldDocument,
-} from "../../daemon/printing/documents/inspect/held-document.ts";
-import { createInspection } from "../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { systemRandom as random } from "../../daemon/runtime/random.ts";
-import { findProgram } from "../../daemon/runtime/sandbox.ts";
-import { fixture } from "../fixtures/make.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createConversion, type SourceDocument } from "#printing/documents/convert/conversion.ts";
+import { type HeldDocument, streamHeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { findProgram } from "#runtime/sandbox.ts";
+import { fixture } from "#test/fixtures/make.ts";
 import type { Figure } from "./figure.ts";
 
 const runs = 3;

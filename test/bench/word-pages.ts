@@ -5,12 +5,12 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { parseArgs } from "node:util";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
-import { readStatedPages } from "../../daemon/printing/documents/convert/stated-pages.ts";
-import { createInspection } from "../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { readEntryText } from "../../daemon/printing/documents/office-archive.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { reflowSentences } from "../../daemon/words/size-change.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { readStatedPages } from "#printing/documents/convert/office/stated-pages.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { readEntryText } from "#printing/documents/office-archive.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { reflowSentences } from "#words/printing/size-change.ts";
 
 const { values, positionals } = parseArgs({
   options: {

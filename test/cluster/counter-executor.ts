@@ -15,7 +15,7 @@ import {
   type ReadKey,
   type StateStore,
   type Transaction,
-} from "../../cluster/index.ts";
+} from "#cluster/index.ts";
 
 export interface Add {
   readonly keys: readonly string[];

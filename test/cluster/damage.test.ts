@@ -15,8 +15,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { openEmbeddedStore, type StateStore, StoreDamaged } from "../../cluster/index.ts";
-import { fc } from "../runner/properties.ts";
+import { openEmbeddedStore, type StateStore, StoreDamaged } from "#cluster/index.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const value = (key: number, round: number): string =>
   JSON.stringify({ key, round, text: "x".repeat((key * 37) % 700) });

@@ -2,7 +2,7 @@
 // outcome, or report that the outcome is unknown, but it must never run a command twice.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";
+import { AmbiguousOutcome, StoreUnavailable } from "#cluster/index.ts";
 import { addCommand, setUpCounterStore } from "./counter-executor.ts";
 
 const world = setUpCounterStore();

@@ -9,9 +9,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { openEmbeddedStore, StoreInUse, StoreUnavailable } from "../../cluster/index.ts";
-import { walkPages } from "../../cluster/lmdb-pages.ts";
-import { needs } from "../setup/tools.ts";
+import { openEmbeddedStore, StoreInUse, StoreUnavailable } from "#cluster/index.ts";
+import { walkPages } from "#cluster/lmdb/lmdb-pages.ts";
+import { needs } from "#test/setup/tools.ts";
 import { collectWatch, commitWrites } from "./conformance/engine.ts";
 
 const writerScript = fileURLToPath(new URL("./writer-child.ts", import.meta.url));

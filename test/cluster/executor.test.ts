@@ -8,8 +8,8 @@ import {
   type Projection,
   StoreUnavailable,
   storeLimits,
-} from "../../cluster/index.ts";
-import { fc } from "../runner/properties.ts";
+} from "#cluster/index.ts";
+import { fc } from "#test/runner/properties.ts";
 import { type Add, addCommand, setUpCounterStore } from "./counter-executor.ts";
 
 const world = setUpCounterStore();

@@ -2,12 +2,12 @@
 // writers, etcd applies some transactions even though it answers them with an error.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { EtcdClient } from "../../cluster/etcd-client.ts";
-import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { startEtcd } from "../fakes/etcd.ts";
-import { isSweep } from "../runner/sweeps.ts";
-import { needs } from "../setup/tools.ts";
+import { EtcdClient } from "#cluster/etcd/etcd-client.ts";
+import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "#cluster/index.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { startEtcd } from "#test/fakes/etcd.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
 import { commitWrites, put } from "./conformance/engine.ts";
 
 const skip = needs("etcd");

@@ -8,7 +8,7 @@ import {
   type StateStore,
   type StoreStatus,
   type Transaction,
-} from "../../cluster/index.ts";
+} from "#cluster/index.ts";
 
 type State = ReadonlyMap<string, KeyValue>;
 

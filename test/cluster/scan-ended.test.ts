@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
-import { openEmbeddedStore, StoreDamaged, StoreUnavailable } from "../../cluster/index.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { openEmbeddedStore, StoreDamaged, StoreUnavailable } from "#cluster/index.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 /**
  * Reads a process's parent and process group from /proc/<pid>/stat, where they follow the program name and

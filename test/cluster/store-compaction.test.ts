@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { EtcdClient } from "../../cluster/etcd-client.ts";
-import { createStoreFile, type StoreFile } from "../../cluster/etcd-database-file.ts";
-import { HistoryHorizon, type HistoryNeeds } from "../../cluster/history-horizon.ts";
+import { EtcdClient } from "#cluster/etcd/etcd-client.ts";
+import { createStoreFile, type StoreFile } from "#cluster/etcd/etcd-database-file.ts";
+import { HistoryHorizon, type HistoryNeeds } from "#cluster/feed/history-horizon.ts";
+import { ReadMarks } from "#cluster/feed/read-marks.ts";
 import {
   AmbiguousOutcome,
   dumpStore,
@@ -14,14 +15,13 @@ import {
   type StateStore,
   StoreUnavailable,
   StoreUpkeep,
-} from "../../cluster/index.ts";
-import { createLateStore } from "../../cluster/late-store.ts";
-import { LogRotation } from "../../cluster/log-rotation.ts";
-import { ReadMarks } from "../../cluster/read-marks.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { type Etcd, startEtcd, startEtcds } from "../fakes/etcd.ts";
-import { isSweep } from "../runner/sweeps.ts";
-import { needs } from "../setup/tools.ts";
+} from "#cluster/index.ts";
+import { createLateStore } from "#cluster/late-store.ts";
+import { LogRotation } from "#cluster/log-rotation.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { type Etcd, startEtcd, startEtcds } from "#test/fakes/etcd.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
 import { commitWrites, put } from "./conformance/engine.ts";
 import { until } from "./until.ts";
 

@@ -5,13 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import {
-  dumpStore,
-  type EmbeddedStore,
-  loadDump,
-  openEmbeddedStore,
-  StoreDamaged,
-} from "../../cluster/index.ts";
+import { dumpStore, type EmbeddedStore, loadDump, openEmbeddedStore, StoreDamaged } from "#cluster/index.ts";
 
 async function collect(lines: AsyncIterable<string>): Promise<string[]> {
   const all: string[] = [];

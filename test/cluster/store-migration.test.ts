@@ -12,13 +12,13 @@ import {
   openEmbeddedStore,
   type StateStore,
   StoreDamaged,
-} from "../../cluster/index.ts";
-import { readDump } from "../../cluster/store-dump.ts";
-import { copyStore, fillStore, metaKey, moveToEtcd } from "../../cluster/store-migration.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { startEtcd } from "../fakes/etcd.ts";
-import { isSweep } from "../runner/sweeps.ts";
-import { needs } from "../setup/tools.ts";
+} from "#cluster/index.ts";
+import { readDump } from "#cluster/store-dump.ts";
+import { copyStore, fillStore, metaKey, moveToEtcd } from "#cluster/store-migration.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { startEtcd } from "#test/fakes/etcd.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
 import { commitWrites, put } from "./conformance/engine.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-move-"));

@@ -1,6 +1,6 @@
 // Waits for a condition, with a timeout so long that only a real failure reaches it.
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { DeadlineError } from "../runner/deadline.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
 
 const limitMs = 30_000;
 

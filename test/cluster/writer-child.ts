@@ -2,7 +2,7 @@
 // prints one unbuffered line per acknowledged commit. After a failed commit it prints "failed <why>", retries
 // once, prints "then <why>" and exits.
 import { writeSync } from "node:fs";
-import { openEmbeddedStore } from "../../cluster/index.ts";
+import { openEmbeddedStore } from "#cluster/index.ts";
 
 const [directory = ""] = process.argv.slice(2);
 const store = await openEmbeddedStore({

@@ -1,8 +1,8 @@
 // A test client that keeps committing consecutive numbers to the store and counts the acknowledgements. Each
 // number is stored once, and a "head" key holds how many numbers there are.
 import assert from "node:assert/strict";
-import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "#cluster/index.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
 
 const pauseMs = 5;
 

@@ -4,16 +4,16 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { z } from "zod";
-import { exampleSettings } from "../../config/documentation.ts";
+import { exampleSettings } from "#config/documentation.ts";
 import {
   commonSettings,
   generateSettingsDoc,
   liveSettingNames,
   loadConfig,
   readEnvironment,
-} from "../../config/index.ts";
-import { configSchema } from "../../config/schema.ts";
-import { fieldsOf, findDescription, itemOf } from "../../config/walk.ts";
+} from "#config/index.ts";
+import { configSchema } from "#config/schema.ts";
+import { fieldsOf, findDescription, itemOf } from "#config/walk.ts";
 
 test("config/SETTINGS.md matches the schema (regenerate it with npm run settings)", () => {
   const page = readFileSync(join(import.meta.dirname, "../../config/SETTINGS.md"), "utf8");

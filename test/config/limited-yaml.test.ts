@@ -1,8 +1,8 @@
 // Tests that YAML beyond the limits is refused by name wherever it is read.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loadConfig, parseTypedValue } from "../../config/index.ts";
-import { parseStickFile } from "../../daemon/features/updates/cli/stick-plan.ts";
+import { loadConfig, parseTypedValue } from "#config/index.ts";
+import { parseStickFile } from "#features/updates/cli/stick-plan.ts";
 
 const numbered = (count: number, line: (n: number) => string): string =>
   Array.from({ length: count }, (_, n) => line(n + 1)).join("");

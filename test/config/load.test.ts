@@ -2,8 +2,8 @@
 // remedy, and nothing is guessed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Config, type ConfigProblem, defaultConfig, loadConfig } from "../../config/index.ts";
-import { fc } from "../runner/properties.ts";
+import { type Config, type ConfigProblem, defaultConfig, loadConfig } from "#config/index.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const loadValid = (text: string): Config => {
   const loaded = loadConfig(text, "quoin.yaml");

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseDocument } from "yaml";
-import { type Migration, migrate, migrations } from "../../config/migrations.ts";
-import { configVersion } from "../../config/schema.ts";
+import { type Migration, migrate, migrations } from "#config/migrations.ts";
+import { configVersion } from "#config/schema.ts";
 
 const planted: readonly Migration[] = [
   { from: 2, steps: [{ move: ["terminals", "*", "reader"], to: ["terminals", "*", "device"] }] },

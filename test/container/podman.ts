@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { until } from "../e2e/box-process.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 
 /** The two ends of the cable between the test and the container (RFC 1918, in namespaces of their own). */
 export const addresses = { host: "10.77.0.1", container: "10.77.0.2" } as const;

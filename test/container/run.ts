@@ -4,12 +4,12 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { endFailuresWithSentence } from "../../image/build-command.ts";
-import { requirePackages } from "../../image/host-packages.ts";
-import { installEtcd } from "../setup/etcd.ts";
-import { needsOwnNetwork } from "../setup/own-network.ts";
-import { toolPath } from "../setup/tools.ts";
-import { rerunInPrivateNetwork, serveNames } from "../vm/private-network.ts";
+import { endFailuresWithSentence } from "#image/build-command.ts";
+import { requirePackages } from "#image/host-packages.ts";
+import { installEtcd } from "#test/setup/etcd.ts";
+import { needsOwnNetwork } from "#test/setup/own-network.ts";
+import { toolPath } from "#test/setup/tools.ts";
+import { rerunInPrivateNetwork, serveNames } from "#test/vm/private-network.ts";
 import { tryContainer } from "./steps.ts";
 
 const buildImage = (): string =>

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import {
   connectToBox,
   fetchEndedJobs,
@@ -13,12 +13,12 @@ import {
   startBoxProcess,
   type TestBox,
   until,
-} from "../e2e/box-process.ts";
-import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
-import { generateFixtures } from "../fixtures/make.ts";
-import { checkListOf } from "../image/cyclonedx-schema.ts";
-import { addresses, Podman, maxWaitMs, run } from "./podman.ts";
+} from "#test/e2e/support/box-process.ts";
+import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
+import { readSavedQueues, startPrintServer } from "#test/fakes/printers/cups-server.ts";
+import { generateFixtures } from "#test/fixtures/make.ts";
+import { checkListOf } from "#test/image/cyclonedx-schema.ts";
+import { addresses, maxWaitMs, Podman, run } from "./podman.ts";
 
 interface Site {
   readonly podman: Podman;

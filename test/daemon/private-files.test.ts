@@ -7,7 +7,7 @@ import { chmod, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { boxProgram } from "../runner/box-program.ts";
+import { boxProgram } from "#test/runner/box-program.ts";
 
 test("other Unix users cannot access any file of a running box", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-private-"));

@@ -1,8 +1,8 @@
 // Tests learning a reader's card number format from one card whose number the site already knows.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CardForm, findCardForms } from "../../devices/card-format-detection.ts";
-import { parseCardNumber } from "../../devices/card-number.ts";
+import { type CardForm, findCardForms } from "#devices/card-format-detection.ts";
+import { parseCardNumber } from "#devices/card-number.ts";
 
 const rules = {
   prefix: "",

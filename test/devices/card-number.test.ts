@@ -1,9 +1,9 @@
 // Tests that a card always gets the same number, whatever format the reader sends.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CardRules, parseCardNumber } from "../../devices/card-number.ts";
-import { readerOptions } from "../../devices/card-options.ts";
-import { fc } from "../runner/properties.ts";
+import { type CardRules, parseCardNumber } from "#devices/card-number.ts";
+import { readerOptions } from "#devices/card-options.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const options = readerOptions({});
 const rules = (overrides: Partial<CardRules> = {}): CardRules => options.parse(overrides);

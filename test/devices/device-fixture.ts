@@ -6,13 +6,13 @@ import {
   type DropReason,
   planDevices,
   startDevices,
-} from "../../devices/index.ts";
-import type { Transports } from "../../devices/locate.ts";
-import { openIoModule } from "../../devices/transport/io-module.ts";
-import { openNetwork } from "../../devices/transport/network.ts";
-import { createPcsc } from "../../devices/transport/pcsc/pcsc.ts";
-import { ManualClock } from "../fakes/clock.ts";
-import { HidBus } from "../fakes/hid-bus.ts";
+} from "#devices/index.ts";
+import type { Transports } from "#devices/locate.ts";
+import { openIoModule } from "#devices/transport/io-module.ts";
+import { openNetwork } from "#devices/transport/network.ts";
+import { createPcsc } from "#devices/transport/pcsc/pcsc.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { HidBus } from "#test/fakes/devices/hid-bus.ts";
 
 export interface DeviceRecord {
   readonly cards: [device: string, number: string][];

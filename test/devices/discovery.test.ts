@@ -4,10 +4,10 @@ import { mkdtemp, realpath, rm, symlink, unlink, writeFile } from "node:fs/promi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { chooseDevice, findUnusedDevices } from "../../devices/discovery.ts";
-import { DeviceFault } from "../../devices/faults.ts";
-import { listDrivers } from "../../devices/registry.ts";
-import { checkDeviceAccess, deviceIdentityOf, resolveDevicePath } from "../../devices/transport/port-path.ts";
+import { chooseDevice, findUnusedDevices } from "#devices/discovery.ts";
+import { DeviceFault } from "#devices/faults.ts";
+import { listDrivers } from "#devices/registry.ts";
+import { checkDeviceAccess, deviceIdentityOf, resolveDevicePath } from "#devices/transport/port-path.ts";
 import { hidSettings, watchDevices } from "./device-fixture.ts";
 
 const fits = [{ vendorId: 0x09d8, productId: 0x0410 }];

@@ -5,15 +5,11 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import {
-  displayInitBytes,
-  encodeDisplayLines,
-  toDisplayAscii,
-} from "../../devices/displays/two-lines/codec.ts";
-import { planDevices, startDevices } from "../../devices/index.ts";
-import { plugInSerialReader } from "../fakes/serial-line.ts";
-import { needs } from "../setup/tools.ts";
+import { displayInitBytes, encodeDisplayLines, toDisplayAscii } from "#devices/displays/two-lines/codec.ts";
+import { planDevices, startDevices } from "#devices/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { plugInSerialReader } from "#test/fakes/devices/serial-line.ts";
+import { needs } from "#test/setup/tools.ts";
 
 test("accents and symbols are replaced by characters that every display has", () => {
   assert.equal(toDisplayAscii("Élève : 0,35 € … œuf"), "Eleve : 0,35 E ... oeuf");

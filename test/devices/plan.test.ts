@@ -1,7 +1,7 @@
 // Tests that mistakes in the device settings are reported with a remedy before any hardware is opened.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type DeviceSettings, listDrivers, planDevices } from "../../devices/index.ts";
+import { type DeviceSettings, listDrivers, planDevices } from "#devices/index.ts";
 
 const sentences = (...settings: Partial<DeviceSettings>[]): string[] =>
   planDevices(

@@ -2,10 +2,10 @@
 // port, broken or duplicated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxRetryMs } from "../../devices/device-loop.ts";
-import { DeviceFault } from "../../devices/faults.ts";
-import { planDevices } from "../../devices/index.ts";
-import { keyboards, toKeyReports } from "../fakes/keyboard.ts";
+import { maxRetryMs } from "#devices/device-loop.ts";
+import { DeviceFault } from "#devices/faults.ts";
+import { planDevices } from "#devices/index.ts";
+import { keyboards, toKeyReports } from "#test/fakes/devices/keyboard.ts";
 import { flushPromises, hidSettings, watchDevices } from "./device-fixture.ts";
 
 const reader = { "hall/reader": hidSettings("keyboard-wedge") };

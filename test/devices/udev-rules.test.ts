@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { listDrivers } from "../../devices/index.ts";
+import { listDrivers } from "#devices/index.ts";
 
 const toHex4 = (id: number): string => id.toString(16).padStart(4, "0");
 

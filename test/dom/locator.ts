@@ -10,8 +10,8 @@ import {
   isDisabled,
   matchesText,
   type Pattern,
-  readAllText,
   type RoleOptions,
+  readAllText,
   type TextOptions,
 } from "./queries.ts";
 import { isVisible } from "./styles.ts";

@@ -3,14 +3,9 @@ import { createHash, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type UpdateState, updateRequestFile } from "../../daemon/features/updates/updater-requests.ts";
-import { replaceFile } from "../../daemon/runtime/files.ts";
-import {
-  type BundleHeader,
-  openBundle,
-  type Release,
-  signUpdateHeader,
-} from "../../daemon/update-format/bundle.ts";
+import { type UpdateState, updateRequestFile } from "#features/updates/updater-requests.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { type BundleHeader, openBundle, type Release, signUpdateHeader } from "#update-format/bundle.ts";
 
 const maker = generateKeyPairSync("ed25519");
 export const firstRelease: Release = { version: "0.2.0", built: 1_800_000_000 };

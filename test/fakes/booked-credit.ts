@@ -1,6 +1,6 @@
 // Answers an import's questions to the ledger from a list of rows.
-import type { Row } from "../../daemon/domain/money/ledger.ts";
-import { type BookedCredit, toBooking } from "../../daemon/features/lists/booked-lists.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { type BookedCredit, toBooking } from "#features/lists/credit/booked-lists.ts";
 
 export const fakeBookedCredit = (listRows: () => readonly Row[]): BookedCredit => ({
   findBooking: (command) => toBooking(listRows().filter(({ id }) => id === `${command}/0`)),

@@ -1,6 +1,6 @@
 // A stub certificate service for a box without TLS. Tests that need certificates replace it.
-import { refuse } from "../../daemon/domain/refusal.ts";
-import type { BoxParts } from "./api-parts.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { BoxParts } from "./api/api-parts.ts";
 
 export const noCertificates = (): BoxParts["certificates"] => ({
   state: () => ({ source: "own", names: [], local: "quoin-00ff.local", lost: false }),

@@ -1,5 +1,5 @@
 // The clocks of unit tests, which show the same times on every day and under every load.
-import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 
 interface Timer {
   readonly at: number;

@@ -2,7 +2,7 @@
 // another given device. Needs root and Debian's cups and cups-client.
 import { spawnSync } from "node:child_process";
 import { type AddressInfo, createServer } from "node:net";
-import { retryUntilSuccess, startCupsServer } from "./cups-server.ts";
+import { retryUntilSuccess, startCupsServer } from "./printers/cups-server.ts";
 
 /** Returns why cupsd cannot run on this machine, for a test's `skip` option, or false if it can. */
 export function noCupsd(): string | false {

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { Resolver } from "node:dns/promises";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { toolPath } from "../setup/tools.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
 /** Keeps dnsmasq on loopback, and from the machine's own settings. */

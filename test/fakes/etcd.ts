@@ -2,18 +2,18 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { EtcdMember } from "../../cluster/etcd-member.ts";
-import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "../../cluster/etcd-process.ts";
-import { openEtcdStore } from "../../cluster/etcd-store.ts";
-import type { StateStore } from "../../cluster/index.ts";
+import type { EtcdMember } from "#cluster/etcd/etcd-member.ts";
+import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "#cluster/etcd/etcd-process.ts";
+import { openEtcdStore } from "#cluster/etcd/etcd-store.ts";
+import type { StateStore } from "#cluster/index.ts";
 import {
   type Members,
   type Membership,
   type MembershipOptions,
   openMembership,
-} from "../../cluster/membership.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { etcdBinary } from "../setup/etcd.ts";
+} from "#cluster/members/membership.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { etcdBinary } from "#test/setup/etcd.ts";
 import { freePort } from "./free-port.ts";
 
 /** Start-up timeout that allows for a busy machine. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import type { Random } from "../../daemon/runtime/random.ts";
+import type { Random } from "#runtime/random.ts";
 import { freePort } from "./free-port.ts";
 
 /** Returns a random source that picks this port and then the following ones. */

@@ -1,7 +1,7 @@
 // Finds a free loopback port, for programs that cannot pick one themselves.
 import { once } from "node:events";
 import { createServer, type ListenOptions, type Server } from "node:net";
-import { type Random, systemRandom } from "../../daemon/runtime/random.ts";
+import { type Random, systemRandom } from "#runtime/random.ts";
 
 /**
  * Start of the port range. The range lies below the kernel's ephemeral ports, so that no outgoing connection

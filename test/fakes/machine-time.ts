@@ -1,7 +1,7 @@
 // A machine whose uptime follows a test's clock, and whose trust in the time the test decides.
-import type { ClockTrust } from "../../daemon/domain/boxes/clock-trust.ts";
-import type { Clock } from "../../daemon/runtime/clock.ts";
-import type { ClockWatch } from "../../daemon/runtime/clock-watch.ts";
+import type { ClockTrust } from "#domain/boxes/clock-trust.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { ClockWatch } from "#runtime/clock-watch.ts";
 
 /** What has confirmed the clock, or why nothing has. */
 export type ClockState = "network" | "chip" | "person" | "unset" | "stepped";

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { promisify } from "node:util";
-import { busConfig } from "./ippeveprinter.ts";
+import { busConfig } from "./printers/ippeveprinter.ts";
 
 const run = promisify(execFile);
 /** Addresses for documentation (RFC 5737). */

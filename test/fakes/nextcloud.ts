@@ -9,8 +9,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import { toolPath } from "../setup/tools.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
 export interface Nextcloud extends AsyncDisposable {

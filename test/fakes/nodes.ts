@@ -8,10 +8,10 @@ import {
   type NodeIdentity,
   type SigningTools,
   signCertificate,
-} from "../../cluster/certificate-authority.ts";
-import { type KnownNode, openPeers, type Peers } from "../../cluster/peer-server.ts";
-import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
+} from "#cluster/peers/certificate-authority.ts";
+import { type KnownNode, openPeers, type Peers } from "#cluster/peers/peer-server.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 
 export const tools: SigningTools = {
   now: systemClock.now,

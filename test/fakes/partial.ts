@@ -1,7 +1,7 @@
 // Typed fakes that have only what a test needs, and fail when the code under test uses anything else.
 import assert from "node:assert/strict";
-import type { Accounting } from "../../daemon/accounting.ts";
-import type { Answer, Query, QueryName } from "../../daemon/state/queries.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Answer, Query, QueryName } from "#state/queries.ts";
 
 /** `await` and `isRefusal` look for these on any value. */
 const probes = new Set(["then", "refused"]);

@@ -3,10 +3,10 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { group, groupOf, numberOf, textOf } from "../../daemon/ipp-protocol/build.ts";
-import { encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
+import { group, groupOf, numberOf, textOf } from "#ipp-protocol/build.ts";
+import { encode, MessageReader } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
 import {
   buildReply,
   countPages,
@@ -15,12 +15,12 @@ import {
   jobGroupOf,
   maxCopiesMade,
   readTicket,
-} from "./printer-answers.ts";
-import { createEngine, type FakeJob, isOver, type PaperEntry } from "./printer-engine.ts";
-import { type NonsenseKind, sendMalformedResponse } from "./printer-nonsense.ts";
+} from "./printers/printer-answers.ts";
+import { createEngine, type FakeJob, isOver, type PaperEntry } from "./printers/printer-engine.ts";
+import { type NonsenseKind, sendMalformedResponse } from "./printers/printer-nonsense.ts";
 
-export { countPages, type FakePrinterOptions } from "./printer-answers.ts";
-export type { PaperEntry, Quirks } from "./printer-engine.ts";
+export { countPages, type FakePrinterOptions } from "./printers/printer-answers.ts";
+export type { PaperEntry, Quirks } from "./printers/printer-engine.ts";
 
 export interface FakePrinter {
   readonly uri: string;

@@ -7,7 +7,7 @@ import { createServer as createSafeServer } from "node:https";
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from "node:net";
 import { buffer, text } from "node:stream/consumers";
 import { createServer as createTlsServer } from "node:tls";
-import { systemRandom } from "../../daemon/runtime/random.ts";
+import { systemRandom } from "#runtime/random.ts";
 
 export interface PushService extends AsyncDisposable {
   /** Chromium switches that point it to this service. */

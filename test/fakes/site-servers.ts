@@ -4,8 +4,8 @@ import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { connect } from "node:net";
-import { writeTime } from "../../daemon/features/network/sntp.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { writeTime } from "#features/network/sntp.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 export interface SiteService {
   /** The server's address, as host:port. */

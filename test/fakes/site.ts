@@ -1,8 +1,8 @@
 // Stub system services for test boxes: no printer is discovered, the network cannot be changed, and the clock
 // is correct.
-import type { Clock } from "../../daemon/runtime/clock.ts";
-import type { BoxParts } from "./api-parts.ts";
-import { toFailedTest } from "../../daemon/runtime/network-test.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { toFailedTest } from "#runtime/network/network-test.ts";
+import type { BoxParts } from "./api/api-parts.ts";
 
 export const stubSiteServices = (
   clock: Clock,

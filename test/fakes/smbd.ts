@@ -6,9 +6,9 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { DeadlineError } from "../runner/deadline.ts";
-import { toolPath } from "../setup/tools.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
 export interface FileServer extends AsyncDisposable {

@@ -1,7 +1,7 @@
 // Sources of certificates and servers for tests of TLS.
 import type { Server } from "node:tls";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { acceptTls, type Tls } from "../../daemon/runtime/tls.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { acceptTls, type Tls } from "#runtime/network/tls.ts";
 
 /** Gives every client the same certificate. */
 export function fixedTls({ key, cert }: { readonly key: string; readonly cert: string }): Tls {

@@ -1,31 +1,26 @@
 // Fuzzes printers' IPP, SNMP and DNS-SD responses, and parses each with the product's own code.
 import type { Socket } from "node:dgram";
 import { EventEmitter } from "node:events";
-import { BadMessage, decode, encode } from "../../daemon/ipp-protocol/codec.ts";
-import type { Group, Message } from "../../daemon/ipp-protocol/message.ts";
-import { openMulticastDns } from "../../daemon/printing/printers/discovery/browse.ts";
-import { Announcements } from "../../daemon/printing/printers/discovery/records.ts";
+import { BadMessage, decode, encode } from "#ipp-protocol/codec.ts";
+import type { Group, Message } from "#ipp-protocol/message.ts";
+import { openMulticastDns } from "#printing/printers/discovery/browse.ts";
+import { Announcements } from "#printing/printers/discovery/records.ts";
 import {
   findJobByToken,
   listIgnoredAttributes,
   readAnnouncedCapabilities,
   readFirstJob,
   readStatus,
-} from "../../daemon/printing/printers/drivers/ipp-messages.ts";
-import type { SnmpValue } from "../../daemon/printing/printers/snmp/ber.ts";
-import { decodeSnmpResponse, type SnmpResponse } from "../../daemon/printing/printers/snmp/codec.ts";
-import {
-  readAlerts,
-  readLifeCount,
-  readState,
-  readSupplies,
-} from "../../daemon/printing/printers/snmp/mib.ts";
-import { SnmpSession } from "../../daemon/printing/printers/snmp/session.ts";
-import { deriveSnmpUser, localizeKeys, type SnmpKeys } from "../../daemon/printing/printers/snmp/user.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import { buildReply, describeFakePrinter, jobGroupOf } from "../fakes/printer-answers.ts";
-import { createEngine, type FakeJob } from "../fakes/printer-engine.ts";
+} from "#printing/printers/drivers/ipp/ipp-messages.ts";
+import type { SnmpValue } from "#printing/printers/snmp/ber.ts";
+import { decodeSnmpResponse, type SnmpResponse } from "#printing/printers/snmp/codec.ts";
+import { readAlerts, readLifeCount, readState, readSupplies } from "#printing/printers/snmp/mib.ts";
+import { SnmpSession } from "#printing/printers/snmp/session.ts";
+import { deriveSnmpUser, localizeKeys, type SnmpKeys } from "#printing/printers/snmp/user.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { buildReply, describeFakePrinter, jobGroupOf } from "#test/fakes/printers/printer-answers.ts";
+import { createEngine, type FakeJob } from "#test/fakes/printers/printer-engine.ts";
 import {
   agentEngine,
   berElement,
@@ -33,7 +28,7 @@ import {
   buildUsmReport,
   pduOf,
   wrapInSnmpV3,
-} from "../fakes/snmp-nonsense.ts";
+} from "#test/fakes/printers/snmp-nonsense.ts";
 import { Chance } from "./chance.ts";
 import { arbitraryAttribute } from "./grammar.ts";
 import { mutateBytes } from "./mutate.ts";

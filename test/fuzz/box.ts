@@ -1,7 +1,7 @@
 // Runs a whole box for the fuzzer in its own process, with real intake, spool and inspection, and monitors
 // its memory, log and exit from outside.
 import { readFile } from "node:fs/promises";
-import { newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import { newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 
 export interface FuzzedBox {
   readonly port: number;

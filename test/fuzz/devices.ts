@@ -1,18 +1,9 @@
 // Fuzzes the input from card readers and number pads. After any garbage, the next valid card must be read
 // correctly.
 
-import { decodePadKeys } from "../../devices/keypads/number-pad/codec.ts";
-import {
-  applyKeyReport,
-  endTextOnSilence,
-  nothingTyped,
-} from "../../devices/readers/keyboard-wedge/codec.ts";
-import {
-  emptyLine,
-  maxLineCharacters,
-  silenceMs,
-  splitReaderLines,
-} from "../../devices/transport/text-lines.ts";
+import { decodePadKeys } from "#devices/keypads/number-pad/codec.ts";
+import { applyKeyReport, endTextOnSilence, nothingTyped } from "#devices/readers/keyboard-wedge/codec.ts";
+import { emptyLine, maxLineCharacters, silenceMs, splitReaderLines } from "#devices/transport/text-lines.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

@@ -1,10 +1,10 @@
 // Tests the fuzzer itself, and runs a short fuzzing pass. `npm run fuzz` runs the long one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decode } from "../../daemon/ipp-protocol/codec.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { MemoryService, startIppServer } from "../daemon/ipp/ipp-client.ts";
-import { isSweep } from "../runner/sweeps.ts";
+import { decode } from "#ipp-protocol/codec.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { MemoryService, startIppServer } from "#test/daemon/ipp/ipp-client.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { printMeanwhile } from "./good-client.ts";
 import { type Kind, kinds, runMass } from "./mass.ts";
 import { generateInput } from "./mutate.ts";

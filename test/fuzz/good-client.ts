@@ -1,11 +1,11 @@
 // A well-behaved client that prints during fuzzing and must not be disturbed by it. In long runs it has its
 // own process, so that it measures the box's latency and not the fuzzer's load.
 
-import { boolean, integer } from "../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import type { Attribute } from "../../daemon/ipp-protocol/message.ts";
-import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
-import { type IppAnswer, type IppRequest, jobIdOf, pdf, sendIpp } from "../daemon/ipp/ipp-client.ts";
+import { boolean, integer } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import type { Attribute } from "#ipp-protocol/message.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { type IppAnswer, type IppRequest, jobIdOf, pdf, sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 
 export interface GoodClient {
   /** Duration of each request in ms, from connecting to the response. */

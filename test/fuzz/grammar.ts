@@ -1,14 +1,8 @@
 // Generates well-formed IPP requests, with the right groups, names and tags, and both ordinary and unusual
 // values.
-import { attribute, charsetAndLanguage } from "../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../daemon/ipp-protocol/codes.ts";
-import {
-  type Attribute,
-  type Group,
-  type Message,
-  tags,
-  type Value,
-} from "../../daemon/ipp-protocol/message.ts";
+import { attribute, charsetAndLanguage } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags, type Value } from "#ipp-protocol/message.ts";
 import type { Chance } from "./chance.ts";
 
 const codes: readonly [number, ...number[]] = [0x0003, 0x0012, 0x4001, 0xffff, ...Object.values(operations)];

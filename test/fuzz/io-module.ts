@@ -2,8 +2,8 @@
 // client must never invent a count.
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer } from "node:net";
-import { DeviceFault } from "../../devices/faults.ts";
-import { openIoModule } from "../../devices/transport/io-module.ts";
+import { DeviceFault } from "#devices/faults.ts";
+import { openIoModule } from "#devices/transport/io-module.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

@@ -2,9 +2,9 @@
 // after the copier's bind.
 import { connect } from "node:net";
 import { connect as connectTls } from "node:tls";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { startHallInOwnProcess } from "../e2e/hall.ts";
-import { addCopier, connectPanel, panelConfig } from "../e2e/panel-box.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { startHallInOwnProcess } from "#test/e2e/support/hall.ts";
+import { addCopier, connectPanel, panelConfig } from "#test/e2e/support/panel-box.ts";
 import { encodeCopierBind, generateLdapInput } from "./ldap.ts";
 
 type Access = Pick<Awaited<ReturnType<typeof connectPanel>>, "ldapsPort" | "startTlsPort" | "secret" | "ca">;

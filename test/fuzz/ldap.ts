@@ -8,15 +8,15 @@ import {
   PagedResultsControl,
   SearchRequest,
 } from "ldapts";
-import { cardNotations } from "../../daemon/domain/printers/copier-panel.ts";
-import { listCardSpellings } from "../../daemon/features/copiers/panel/card-numbers.ts";
-import { LdapConversation, type PanelClient } from "../../daemon/features/copiers/panel/ldap/conversation.ts";
+import { cardNotations } from "#domain/printers/copier-panel.ts";
+import { listCardSpellings } from "#features/copiers/panel/card-numbers.ts";
+import { LdapConversation, type PanelClient } from "#features/copiers/panel/ldap/conversation.ts";
 import {
   decodeRequest,
   encodeResponse,
   measureMessage,
   oids,
-} from "../../daemon/features/copiers/panel/ldap/messages.ts";
+} from "#features/copiers/panel/ldap/messages.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

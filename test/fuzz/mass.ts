@@ -1,5 +1,5 @@
 // Feeds many fuzz inputs directly into the product's parsers.
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { fuzzPrinterAnswer } from "./answers.ts";
 import { fuzzCardLines, fuzzKeyReports } from "./devices.ts";
 import { fuzzModuleAnswers } from "./io-module.ts";

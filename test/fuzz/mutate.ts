@@ -1,8 +1,8 @@
 // Mutates bytes: flips bits, corrupts lengths, drops, repeats, moves or truncates ranges, and splices
 // messages.
-import { encode } from "../../daemon/ipp-protocol/codec.ts";
-import { tags } from "../../daemon/ipp-protocol/message.ts";
-import { flatTree, hiddenPages, pdfBytes, twoKids } from "../fixtures/pdf-bytes.ts";
+import { encode } from "#ipp-protocol/codec.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { flatTree, hiddenPages, pdfBytes, twoKids } from "#test/fixtures/pdf-bytes.ts";
 import { Chance } from "./chance.ts";
 import { generatePrintRequest, generateRequest } from "./grammar.ts";
 

@@ -1,12 +1,12 @@
 // Fuzzes PayFiP's responses and notifications, which are unsigned. A payment may be credited only if the
 // response says that it was paid in full.
 
-import { paymentId } from "../../daemon/domain/ids.ts";
-import { judgePayment } from "../../daemon/domain/money/payment.ts";
-import { fromMinorUnits } from "../../daemon/features/payments/minor-units.ts";
-import { ProviderRefused } from "../../daemon/features/payments/provider-interface.ts";
-import { payfip } from "../../daemon/features/payments/providers/payfip.ts";
-import { answerWith, fault, payfipClient } from "../fakes/payments/payfip-server.ts";
+import { paymentId } from "#domain/ids.ts";
+import { judgePayment } from "#domain/money/payment.ts";
+import { fromMinorUnits } from "#features/payments/minor-units.ts";
+import { ProviderRefused } from "#features/payments/provider-interface.ts";
+import { payfip } from "#features/payments/providers/payfip.ts";
+import { answerWith, fault, payfipClient } from "#test/fakes/payments/payfip-server.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

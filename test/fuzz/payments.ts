@@ -2,8 +2,6 @@
 // online payments. Nothing unpaid may be credited.
 import { createHmac } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { payzen } from "../../daemon/features/payments/providers/payzen.ts";
-import { stripe } from "../../daemon/features/payments/providers/stripe.ts";
 import {
   type ChecksumKind,
   decodeFrame,
@@ -13,14 +11,16 @@ import {
   type MoneyEvent,
   parseEventReply,
   parseMoneyName,
-} from "../../devices/payments/cctalk/codec.ts";
+} from "#devices/payments/cctalk/codec.ts";
 import {
   emptyLineBuffer,
   formatMdbAmount,
   parseMachineLine,
   parseReaderLine,
   splitAdapterLines,
-} from "../../devices/payments/mdb/codec.ts";
+} from "#devices/payments/mdb/codec.ts";
+import { payzen } from "#features/payments/providers/payzen.ts";
+import { stripe } from "#features/payments/providers/stripe.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

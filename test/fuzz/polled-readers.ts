@@ -1,11 +1,11 @@
 // Fuzzes the responses of polled card readers. An accepted card number must appear in the response, and an
 // intact response must yield the card.
-import type { Sighting } from "../../devices/card-debounce.ts";
-import { decodeCard, decodeTimes } from "../../devices/readers/keyboard-wedge/pcprox-codec.ts";
-import { decodeProximityAtr, decodeUid } from "../../devices/readers/pcsc/codec.ts";
-import { decodeResponse, decodeSearch } from "../../devices/readers/serial-line/twn4-codec.ts";
-import { emptyLine, splitReaderLines } from "../../devices/transport/text-lines.ts";
-import { cards } from "../fakes/pcscd.ts";
+import type { Sighting } from "#devices/card-debounce.ts";
+import { decodeCard, decodeTimes } from "#devices/readers/keyboard-wedge/pcprox-codec.ts";
+import { decodeProximityAtr, decodeUid } from "#devices/readers/pcsc/codec.ts";
+import { decodeResponse, decodeSearch } from "#devices/readers/serial-line/twn4-codec.ts";
+import { emptyLine, splitReaderLines } from "#devices/transport/text-lines.ts";
+import { cards } from "#test/fakes/devices/pcscd.ts";
 import { Chance } from "./chance.ts";
 import { mutateBytes } from "./mutate.ts";
 

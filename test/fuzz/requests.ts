@@ -1,6 +1,6 @@
 // Feeds fuzzed requests directly into the IPP codec, whole and in pieces, and checks that they survive a
 // round trip.
-import { BadMessage, decode, encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
+import { BadMessage, decode, encode, MessageReader } from "#ipp-protocol/codec.ts";
 import { Chance } from "./chance.ts";
 import { generateInput } from "./mutate.ts";
 

@@ -1,8 +1,8 @@
 // Sends some of the fuzz inputs to the real IPP listener over sockets, in valid and broken HTTP framings.
 import { connect } from "node:net";
-import { statuses } from "../../daemon/ipp-protocol/codes.ts";
-import type { Clock } from "../../daemon/runtime/clock.ts";
-import { pdf } from "../daemon/ipp/ipp-client.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { pdf } from "#test/daemon/ipp/ipp-client.ts";
 import { Chance } from "./chance.ts";
 import { generateInput, generateJob } from "./mutate.ts";
 

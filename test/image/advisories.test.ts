@@ -1,12 +1,12 @@
 // Tests that the check of advisories never takes a missing answer for a clean one.
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { askOsv, auditLockFile } from "../../image/components/advisories.ts";
+import { test } from "node:test";
+import { askOsv, auditLockFile } from "#image/components/advisories.ts";
 
 async function serve(status: number, answer: (body: string) => object) {
   const server = createServer(async (request, response) => {

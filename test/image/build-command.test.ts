@@ -5,9 +5,9 @@ import { chmod, mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { requireBuildTime } from "../../image/build-command.ts";
-import { requireReadableByAll } from "../../image/debian-system.ts";
+import { requireBuildTime } from "#image/build-command.ts";
+import { requireReadableByAll } from "#image/debian-system.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 test("an image build with the latest packages is dated by SOURCE_DATE_EPOCH if that is set, and otherwise by the clock", (t) => {
   t.mock.method(systemClock, "now", () => 1_900_000_000_500);

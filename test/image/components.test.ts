@@ -4,11 +4,11 @@ import { mkdir, mkdtempDisposable, readFile, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { formatCycloneDx } from "../../image/components/cyclonedx.ts";
-import { listServerPackages, listSystemPackages } from "../../image/components/debian.ts";
-import { listEtcd, listNode, listNpmPackages, listPagePackages } from "../../image/components/product.ts";
-import { isMissing } from "../../image/host-packages.ts";
-import { leaveForRest } from "../runner/quick.ts";
+import { formatCycloneDx } from "#image/components/cyclonedx.ts";
+import { listServerPackages, listSystemPackages } from "#image/components/debian.ts";
+import { listEtcd, listNode, listNpmPackages, listPagePackages } from "#image/components/product.ts";
+import { isMissing } from "#image/host-packages.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { parseComponentList } from "./cyclonedx-schema.ts";
 
 const root = join(import.meta.dirname, "../..");

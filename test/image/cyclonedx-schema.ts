@@ -1,12 +1,12 @@
 // Reads a list of components after validating it against the schema that CycloneDX ships in its own library.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Ajv } from "ajv";
 import formats from "ajv-formats";
-import { digestOf } from "../../image/build-command.ts";
-import { readFile } from "node:fs/promises";
-import type { Component } from "../../image/components/cyclonedx.ts";
+import { digestOf } from "#image/build-command.ts";
+import type { Component } from "#image/components/cyclonedx.ts";
 
 interface ComponentList {
   readonly metadata: { readonly component: { readonly hashes?: readonly { readonly content: string }[] } };

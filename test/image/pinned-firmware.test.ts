@@ -4,8 +4,8 @@ import { mkdtempDisposable, readdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseArchitecture } from "../../image/architectures.ts";
-import { emptyCache, findPackageFile } from "../../image/disk/packages.ts";
+import { parseArchitecture } from "#image/architectures.ts";
+import { emptyCache, findPackageFile } from "#image/disk/packages.ts";
 
 test("another version or other bytes of the firmware are refused, and a fresh build keeps the pinned file", async () => {
   await using folder = await mkdtempDisposable(join(tmpdir(), "quoin-packages-"));

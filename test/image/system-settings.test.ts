@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { applianceTimeService } from "../../daemon/features/network/connectivity-tests.ts";
-import { parseMaxRootDistanceMs } from "../../daemon/features/network/network-config-reader.ts";
+import { applianceTimeService } from "#features/network/connectivity-tests.ts";
+import { parseMaxRootDistanceMs } from "#features/network/network-config-reader.ts";
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, "../../image", path), "utf8");
 

@@ -6,8 +6,8 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { until } from "../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 
 const program = join(import.meta.dirname, "../../image/disk/touch/usr/lib/quoin-system/show-touch");
 const heading =

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import type { Key } from "../../daemon/words/index.ts";
+import type { Key } from "#words/index.ts";
 import type { School } from "./school.ts";
 import type { Shot } from "./shot.ts";
 

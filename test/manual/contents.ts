@@ -1,8 +1,8 @@
 // Generates the contents page that a git host shows for each language's folder of the manual.
 import { join } from "node:path";
-import { type Language, say } from "../../daemon/words/index.ts";
-import type { Manual } from "../../webui/help/book.ts";
-import { manualParts } from "../../webui/help/chapters.ts";
+import type { Manual } from "#webui/help/book.ts";
+import { manualParts } from "#webui/help/chapters.ts";
+import { type Language, say } from "#words/index.ts";
 
 export const contentsFileOf = (language: Language): string =>
   join(import.meta.dirname, "../../webui/help", language, "README.md");

@@ -1,6 +1,6 @@
 // The manual's screenshots of the screen beside a printer: from card to paper, including a printer that stops
 // during a job.
-import { pressKeys, waitForScreen } from "../e2e/hall.ts";
+import { pressKeys, waitForScreen } from "#test/e2e/support/hall.ts";
 import { cardOf, type School } from "./school.ts";
 import type { Shot } from "./shot.ts";
 

@@ -1,8 +1,8 @@
 // Tells whether a label that the manual quotes in bold is a text of the product.
-import { catalogues } from "../../daemon/words/catalogues.ts";
-import { settings as en } from "../../daemon/words/en/settings.ts";
-import { settings as fr } from "../../daemon/words/fr/settings.ts";
-import { fill, isKey, type Language, toFullLanguage } from "../../daemon/words/index.ts";
+import { catalogues } from "#words/catalogues.ts";
+import { settings as en } from "#words/en/settings.ts";
+import { settings as fr } from "#words/fr/settings.ts";
+import { fill, isKey, type Language, toFullLanguage } from "#words/index.ts";
 
 /** Removes the differences of typography between a catalogue and a chapter. */
 const simplify = (text: string): string => text.replaceAll("’", "'").replaceAll(/\s+/g, " ");

@@ -1,9 +1,9 @@
 // Tests that the text saved with the manual's pictures does not change as events and faults grow older.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatDuration } from "../../daemon/words/format.ts";
-import { languages, say } from "../../daemon/words/index.ts";
-import { formatRecent } from "../../daemon/words/recent.ts";
+import { formatDuration } from "#words/format.ts";
+import { languages, say } from "#words/index.ts";
+import { formatRecent } from "#words/recent.ts";
 import { normalizePageText } from "./page-text.ts";
 
 for (const language of languages)

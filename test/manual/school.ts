@@ -2,21 +2,17 @@
 // it runs, plus today's held jobs.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { buildDemoPdf } from "../../daemon/demo/documents.ts";
-import { generateDemoEvents } from "../../daemon/demo/events.ts";
-import { playEvents } from "../../daemon/demo/history.ts";
-import { openLettersBudget, setPupilGrantPlan } from "../../daemon/demo/limits.ts";
-import { openPastBox } from "../../daemon/demo/past-box.ts";
-import {
-  heldDocuments,
-  type SchoolPrinter,
-  schoolMembers,
-  settingsOf,
-  smallSchool,
-} from "../../daemon/demo/school.ts";
-import { enrolMembers, historyStartOf, operator, setUpSchool } from "../../daemon/demo/school-setup.ts";
-import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
+import { buildDemoPdf } from "#demo/documents.ts";
+import { generateDemoEvents } from "#demo/events.ts";
+import { playEvents } from "#demo/history.ts";
+import { openLettersBudget, setPupilGrantPlan } from "#demo/limits.ts";
+import { openPastBox } from "#demo/past-box.ts";
+import { heldDocuments, type SchoolPrinter, schoolMembers, settingsOf, smallSchool } from "#demo/school.ts";
+import { enrolMembers, historyStartOf, operator, setUpSchool } from "#demo/school-setup.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import {
   type BoxProcess,
   newDirectory,
@@ -24,11 +20,9 @@ import {
   removeDirectory,
   startBoxProcess,
   until,
-} from "../e2e/box-process.ts";
-import type { CleanupContext } from "../e2e/browser.ts";
-import { waitForPricedJobs } from "../e2e/hall.ts";
-import { operations } from "../../daemon/ipp-protocol/codes.ts";
-import { sendIpp } from "../daemon/ipp/ipp-client.ts";
+} from "#test/e2e/support/box-process.ts";
+import type { CleanupContext } from "#test/e2e/support/browser/browser.ts";
+import { waitForPricedJobs } from "#test/e2e/support/hall.ts";
 
 export const password = "un mot de passe assez long";
 /** Login of the administrator for each language. */

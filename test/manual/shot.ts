@@ -1,6 +1,6 @@
 // Types that define a screenshot of the manual: its viewer, its address, and the steps before it is taken.
 import type { Page } from "playwright-core";
-import { fill, type Key, type FullLanguage, isKey } from "../../daemon/words/index.ts";
+import { type FullLanguage, fill, isKey, type Key } from "#words/index.ts";
 import type { School } from "./school.ts";
 
 /**

@@ -3,9 +3,9 @@
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { languages } from "../../daemon/words/index.ts";
-import { picturesFolderOf, readManual } from "../../webui/help/book.ts";
-import { needs } from "../setup/tools.ts";
+import { needs } from "#test/setup/tools.ts";
+import { picturesFolderOf, readManual } from "#webui/help/book.ts";
+import { languages } from "#words/index.ts";
 import { contentsFileOf, formatContents } from "./contents.ts";
 import { shots } from "./shots.ts";
 import { visitShots } from "./walk.ts";

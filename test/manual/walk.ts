@@ -1,11 +1,16 @@
 // Visits the page of each screenshot of the manual, in both languages at once, and passes it to a callback
 // that takes or compares the screenshot.
 import type { Page } from "playwright-core";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type FullLanguage, languages } from "../../daemon/words/index.ts";
-import { newDirectory, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
-import { type CleanupContext, openBrowser, openWindow, type WindowOptions } from "../e2e/browser.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { newDirectory, removeDirectory, startBoxProcess, until } from "#test/e2e/support/box-process.ts";
+import {
+  type CleanupContext,
+  openBrowser,
+  openWindow,
+  type WindowOptions,
+} from "#test/e2e/support/browser/browser.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { type FullLanguage, languages } from "#words/index.ts";
 import { normalizePageText } from "./page-text.ts";
 import { administratorLogins, openSchool, password, type School } from "./school.ts";
 import { createTranslator, type PageView, type Shot, type Viewer } from "./shot.ts";

@@ -2,7 +2,7 @@
 // planted weakness is found.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isSweep } from "../runner/sweeps.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { allowanceModel } from "./allowance.ts";
 import { budgetModel } from "./budget.ts";
 import { drainModel } from "./drain.ts";

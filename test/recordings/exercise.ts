@@ -1,17 +1,17 @@
 // Sets a device up in a new box, uses it as a person would, and says what the box reads, sends and charges. The
 // lines hold no time, port or serial number, so a device and its recording give the same ones.
-import { ProblemAnswer } from "../../daemon/cli/client.ts";
-import type { JobRow } from "../../daemon/domain/money/ledger.ts";
-import type { TrialPart } from "../../daemon/domain/printers/copier.ts";
-import { pagesMadeBetween } from "../../daemon/features/copiers/made-pages.ts";
-import { createSnmpMeter } from "../../daemon/features/copiers/meters/snmp.ts";
-import { readSnmpMeter } from "../../daemon/features/meters/snmp-meter.ts";
-import { parseScannerCapabilities } from "../../daemon/features/scans/escl-messages.ts";
-import { integer, keyword } from "../../daemon/ipp-protocol/build.ts";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { findMakerByName } from "../../daemon/printing/printers/snmp/makers/registry.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
+import { ProblemAnswer } from "#cli/client.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import type { TrialPart } from "#domain/printers/copier.ts";
+import { pagesMadeBetween } from "#features/copiers/made-pages.ts";
+import { createSnmpMeter } from "#features/copiers/meters/snmp.ts";
+import { readSnmpMeter } from "#features/meters/snmp-meter.ts";
+import { parseScannerCapabilities } from "#features/scans/escl/escl-messages.ts";
+import { integer, keyword } from "#ipp-protocol/build.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 import {
   addPerson,
   fetchEndedJobs,
@@ -22,12 +22,12 @@ import {
   removeDirectory,
   type TestBox,
   until,
-} from "../e2e/box-process.ts";
-import { openSession } from "../e2e/cookie-session.ts";
-import { fetchHeldJobs, pressKeys, tapCard, waitForScreen } from "../e2e/hall.ts";
-import { startHostedBox } from "../e2e/hosted-box.ts";
-import type { EsclScannerFake } from "../fakes/escl-scanner.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { openSession } from "#test/e2e/support/browser/cookie-session.ts";
+import { fetchHeldJobs, pressKeys, tapCard, waitForScreen } from "#test/e2e/support/hall.ts";
+import { startHostedBox } from "#test/e2e/support/hosted-box.ts";
+import type { EsclScannerFake } from "#test/fakes/copiers/escl-scanner.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 
 export interface PlayedPrinter {
   readonly uri: string;

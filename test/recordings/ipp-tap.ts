@@ -2,10 +2,10 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { groupOf, textOf } from "../../daemon/ipp-protocol/build.ts";
-import { decode } from "../../daemon/ipp-protocol/codec.ts";
-import { type Attribute, tags } from "../../daemon/ipp-protocol/message.ts";
-import { freePort } from "../fakes/free-port.ts";
+import { groupOf, textOf } from "#ipp-protocol/build.ts";
+import { decode } from "#ipp-protocol/codec.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import type { PlayedPrinter } from "./exercise.ts";
 
 function describeAttribute({ name, values }: Attribute): string {

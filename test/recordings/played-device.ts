@@ -1,21 +1,17 @@
 // Plays a recording on loopback with the fake printers, scanner and agent. What they say is recorded. How they
 // count follows the recorded calibration and trials.
-import type {
-  RecordedAttributes,
-  RecordedValue,
-  Recording,
-} from "../../daemon/features/recordings/file-format.ts";
-import { boolean, enumeration, group, keyword } from "../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../daemon/ipp-protocol/codec.ts";
-import { printerStates } from "../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, tags, type Value } from "../../daemon/ipp-protocol/message.ts";
-import { isCapabilityQuery } from "../../daemon/printing/printers/drivers/uri-capabilities.ts";
-import { startEsclScanner } from "../fakes/escl-scanner.ts";
-import { startPjlPrinter } from "../fakes/pjl-printer.ts";
-import { type Quirks, startFakePrinter } from "../fakes/printer.ts";
-import { type AgentValues, startRecordedAgent } from "../fakes/recorded-agent.ts";
-import { scannedPage } from "../fakes/scanned-page.ts";
-import { until } from "../runner/deadline.ts";
+import type { RecordedAttributes, RecordedValue, Recording } from "#features/recordings/file-format.ts";
+import { boolean, enumeration, group, keyword } from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { printerStates } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags, type Value } from "#ipp-protocol/message.ts";
+import { isCapabilityQuery } from "#printing/printers/drivers/uri-capabilities.ts";
+import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { type Quirks, startFakePrinter } from "#test/fakes/printer.ts";
+import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
+import { type AgentValues, startRecordedAgent } from "#test/fakes/printers/recorded-agent.ts";
+import { until } from "#test/runner/deadline.ts";
 import type { PlayedDevice, PlayedPrinter } from "./exercise.ts";
 import { tapIpp } from "./ipp-tap.ts";
 

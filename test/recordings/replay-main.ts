@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { writeRecording } from "../../daemon/features/recordings/file-format.ts";
-import { toPrintableLine } from "../../daemon/printing/printers/drivers/printer-text.ts";
+import { writeRecording } from "#features/recordings/file-format.ts";
+import { toPrintableLine } from "#printing/printers/drivers/printer-text.ts";
 import { keptRecordings, parseRecording, replay, UnusableRecording } from "./replay.ts";
 
 function fail(sentence: string): never {

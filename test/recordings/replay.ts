@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { z } from "zod";
-import { errorMessage } from "../../daemon/domain/error-message.ts";
-import { type Recording, recordingFile } from "../../daemon/features/recordings/file-format.ts";
-import { toPrintableLine } from "../../daemon/printing/printers/drivers/printer-text.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { type Recording, recordingFile } from "#features/recordings/file-format.ts";
+import { toPrintableLine } from "#printing/printers/drivers/printer-text.ts";
 import { exercise, startBoxFor } from "./exercise.ts";
 import { checkPlayable, playDevice } from "./played-device.ts";
 

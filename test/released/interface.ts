@@ -3,11 +3,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { z } from "zod";
-import { configSchema } from "../../config/schema.ts";
-import { contract } from "../../daemon/contract.ts";
-import { buildOpenApiDocument } from "../../daemon/http/openapi.ts";
-import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
-import { helpPage, wordsOf } from "../../webui/help/reference/commands.ts";
+import { configSchema } from "#config/schema.ts";
+import { contract } from "#contract.ts";
+import { buildOpenApiDocument } from "#http/openapi.ts";
+import type { ApiDocument, Schema } from "#http/openapi-document.ts";
+import { helpPage, wordsOf } from "#webui/help/reference/commands.ts";
 
 export interface Interface {
   readonly api: Pick<ApiDocument, "paths" | "components">;

@@ -3,7 +3,7 @@ import { execFile, spawnSync } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type Checkout, type Replacement, replaceTexts } from "../rig/checkout.ts";
+import { type Checkout, type Replacement, replaceTexts } from "#test/rig/checkout.ts";
 
 /** The commit of the second release, whose feature level is 2. */
 const secondRelease = "2ca19fdc611ac4f04755301e64888554754a2050";

@@ -1,7 +1,7 @@
 // Describes the contents of a past release's data directories, and the settings that they were made with.
 import { globSync } from "node:fs";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { hallConfig } from "../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { hallConfig } from "#test/e2e/support/box-process.ts";
 
 export interface ReleasedData {
   /** Creation time, in ms since 1970. Held documents expire a year later. */

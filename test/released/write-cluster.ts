@@ -5,17 +5,24 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { statSync, writeFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { money } from "../../daemon/domain/money/money.ts";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { password } from "../daemon/http/api-fixture.ts";
-import { ApiBrowser, outcomeOf } from "../e2e/api-browser.ts";
-import { addPerson, furnishBox, printJob } from "../e2e/box-process.ts";
-import { fetchHeldJobs, fetchUser, pressKeys, readScreenText, tapCard, waitForScreen } from "../e2e/hall.ts";
-import { addLockedCopier, waitUntil } from "../e2e/locked-copier.ts";
-import { startModule } from "../fakes/io-module.ts";
-import { proxyLinks } from "../rig/proxies.ts";
-import { Site, until } from "../rig/site.ts";
+import { money } from "#domain/money/money.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { password } from "#test/daemon/http/api-fixture.ts";
+import { addPerson, furnishBox, printJob } from "#test/e2e/support/box-process.ts";
+import { ApiBrowser, outcomeOf } from "#test/e2e/support/browser/api-browser.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  pressKeys,
+  readScreenText,
+  tapCard,
+  waitForScreen,
+} from "#test/e2e/support/hall.ts";
+import { addLockedCopier, waitUntil } from "#test/e2e/support/locked-copier.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { proxyLinks } from "#test/rig/proxies.ts";
+import { Site, until } from "#test/rig/site.ts";
 import { checkOutLastRelease } from "./release-checkout.ts";
 import { type ReleasedCluster, releasedConfig } from "./released-data.ts";
 
@@ -28,7 +35,7 @@ const [credit, cash, copies] = [50_000, 20_000, 4];
 
 // etcd judges certificates by the real clock, which libfaketime cannot set back for it.
 await using release = await checkOutLastRelease([
-  ["cluster/certificate-authority.ts", "certificateMs: 365 * dayMs", "certificateMs: 30 * 365 * dayMs"],
+  ["cluster/peers/certificate-authority.ts", "certificateMs: 365 * dayMs", "certificateMs: 30 * 365 * dayMs"],
 ]);
 const links = proxyLinks(devicesHost);
 await using site = await Site.start({ boxes: 3, links, settings: releasedConfig, program: release.program });

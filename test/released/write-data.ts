@@ -4,8 +4,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { money } from "../../daemon/domain/money/money.ts";
-import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { money } from "#domain/money/money.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import {
   fetchEndedJobs,
   furnishBox,
@@ -14,9 +14,9 @@ import {
   removeDirectory,
   startBoxProcess,
   until,
-} from "../e2e/box-process.ts";
-import { fetchHeldJobs, waitForPricedJobs } from "../e2e/hall.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
+} from "#test/e2e/support/box-process.ts";
+import { fetchHeldJobs, waitForPricedJobs } from "#test/e2e/support/hall.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type ReleasedData, releasedConfig } from "./released-data.ts";
 
 const target = process.argv[2] ?? "data";

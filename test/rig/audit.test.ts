@@ -1,7 +1,7 @@
 // Tests the soak audit: a correct history passes, and each kind of violation is reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { partial } from "../fakes/partial.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { findViolations } from "./audit.ts";
 import type { BoxFacts, SiteFacts } from "./final-state.ts";
 import { type BalanceReading, History, type Movement, type Submission } from "./history.ts";

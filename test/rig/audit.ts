@@ -1,7 +1,7 @@
 // Audits the boxes after all faults have been repaired, comparing them with the recorded requests and the
 // printed paper. It computes its own sums instead of trusting the product's. Each violation states what was
 // expected and what was found.
-import { isMoneyRow, type Leg, type MoneyRow, type Row } from "../../daemon/domain/money/ledger.ts";
+import { isMoneyRow, type Leg, type MoneyRow, type Row } from "#domain/money/ledger.ts";
 import { type BoxFacts, rowsOf, type SiteFacts } from "./final-state.ts";
 import type { History, Movement } from "./history.ts";
 import { orderViolations } from "./order.ts";

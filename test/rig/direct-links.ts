@@ -1,6 +1,6 @@
 // Lets the boxes reach each other directly on loopback, for a run that cuts no link. No proxy of the rig's can
 // then hold them up.
-import { freePort } from "../fakes/free-port.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import type { Links } from "./links.ts";
 
 const loopback = "127.0.0.1";

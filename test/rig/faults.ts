@@ -1,6 +1,6 @@
 // Injects the planned faults into the boxes, and heals them afterwards.
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { Chance } from "../sim/random.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Chance } from "#test/sim/random.ts";
 import type { History } from "./history.ts";
 import { type FaultKind, type PlannedFault, planFaults } from "./plan.ts";
 import type { Site } from "./site.ts";

@@ -1,9 +1,9 @@
 // Collects the final state for the audit once all faults are healed: each box's ledger, users and jobs, and
 // the printed paper.
 import { createHash } from "node:crypto";
-import type { Row } from "../../daemon/domain/money/ledger.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import type { PaperEntry } from "../fakes/printer.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { PaperEntry } from "#test/fakes/printer.ts";
 import { type Site, until } from "./site.ts";
 import { department } from "./workload.ts";
 

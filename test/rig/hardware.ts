@@ -4,9 +4,9 @@ import { globSync } from "node:fs";
 import { mkdir, rename, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { newDirectory, removeDirectory } from "../e2e/box-process.ts";
-import { needs } from "../setup/tools.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
+import { needs } from "#test/setup/tools.ts";
 import type { LastingFault, LastingKind } from "./plan.ts";
 import type { Machine } from "./site.ts";
 

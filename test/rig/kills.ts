@@ -1,7 +1,7 @@
 // npm run soak -- --kills N: kills the box that leads the cluster, N times. Each time, it measures how long
 // the other boxes are unable to change balances.
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import type { Chance } from "../sim/random.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Chance } from "#test/sim/random.ts";
 import type { FaultInjector } from "./faults.ts";
 import type { Movement } from "./history.ts";
 import { type Site, until } from "./site.ts";

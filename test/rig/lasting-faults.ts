@@ -2,7 +2,7 @@
 // followed by the wait for its "Solved".
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { cutOffBox } from "./faults.ts";
 import { type Hardware, hardwareNeeds } from "./hardware.ts";
 import { type LastingFault, type LastingKind, lastingKinds } from "./plan.ts";

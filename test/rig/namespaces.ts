@@ -2,8 +2,8 @@
 // a wrong MAC address for its peer, so packets are dropped silently. Needs root.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import { toolPath } from "../setup/tools.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import type { Links } from "./links.ts";
 
 const run = promisify(execFile);

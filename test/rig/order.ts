@@ -1,7 +1,7 @@
 // Checks two ordering rules. First: if one balance change was acknowledged before another was requested, it
 // comes first among the account's ledger rows. Second: a box never shows a balance older than one that the
 // same box has already acknowledged. That also holds for the credit on terminals and in the portal.
-import { isMoneyRow, type Row } from "../../daemon/domain/money/ledger.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
 import type { SiteFacts } from "./final-state.ts";
 import type { BalanceReading, History, Movement } from "./history.ts";
 import { sidePrice } from "./workload.ts";

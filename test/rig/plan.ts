@@ -1,5 +1,5 @@
 // Derives all faults and their timing from the seed, before the run begins.
-import { Chance } from "../sim/random.ts";
+import { Chance } from "#test/sim/random.ts";
 
 /** Kinds of fault: of one box, of the links, and of all boxes at once. */
 export const faultKinds = [

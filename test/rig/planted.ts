@@ -1,7 +1,7 @@
 // npm run soak -- --planted: checks that the soak test detects bugs. For each deliberate bug in
 // `test/rig/plants.ts`, it builds a copy of the product with that bug, and runs the soak test on the copy
 // until the audit finds the bug.
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { createPatchedCheckout } from "./checkout.ts";
 import { injectPlannedFaults } from "./faults.ts";
 import { hardwareNeeds } from "./hardware.ts";

@@ -82,7 +82,7 @@ export const plants: Readonly<Record<string, Plant>> = {
     by: ["a box is restarted", ...crashes],
   },
   "a copy of the ledger leaves out every twentieth revision": {
-    file: "cluster/local-replica.ts",
+    file: "cluster/feed/local-replica.ts",
     line: "this.#waiting.push(changes);",
     // The bug drops nothing in the first 500 revisions, so that the boxes can still join the cluster.
     instead: "if (changes.revision < 500 || changes.revision % 20 !== 0) this.#waiting.push(changes);",

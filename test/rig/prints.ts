@@ -1,8 +1,8 @@
 // Compares the submitted documents with the printed paper. No accepted document is lost. Nothing prints
 // unless a user released it for printing, or more often than it was released. The amount charged matches the
 // paper.
-import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "../../daemon/domain/money/ledger.ts";
-import type { PaperEntry } from "../fakes/printer.ts";
+import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";
+import type { PaperEntry } from "#test/fakes/printer.ts";
 import type { SiteFacts } from "./final-state.ts";
 import type { History, Submission } from "./history.ts";
 import { sidePrice } from "./workload.ts";

@@ -2,8 +2,8 @@
 // identifies the calling box by its process and so can cut each link separately.
 import { once } from "node:events";
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { freePort } from "../fakes/free-port.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import { CallerFinder } from "./callers.ts";
 import type { Links } from "./links.ts";
 

@@ -2,7 +2,7 @@
 // never retries; the workload decides that.
 import assert from "node:assert/strict";
 import { type IncomingMessage, request } from "node:http";
-import { defined } from "../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 
 /**
  * "refused": the box refused the request or certainly did nothing. "unknown": it may take effect now, later

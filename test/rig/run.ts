@@ -9,8 +9,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import { Chance } from "../sim/random.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { Chance } from "#test/sim/random.ts";
 import { injectPlannedFaults } from "./faults.ts";
 import { hardwareNeeds } from "./hardware.ts";
 import { killLeaderRepeatedly } from "./kills.ts";

@@ -3,13 +3,18 @@
 import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/domain/boxes/cluster-view.ts";
-import { defined } from "../../daemon/domain/defined.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
-import { etcdBinary } from "../setup/etcd.ts";
-import { DeadlineError } from "../runner/deadline.ts";
+import type { ClusterView } from "#domain/boxes/cluster-view.ts";
+import { defined } from "#domain/defined.ts";
+import { systemClock } from "#runtime/clock.ts";
+import {
+  type BoxProcess,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+} from "#test/e2e/support/box-process.ts";
+import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
+import { etcdBinary } from "#test/setup/etcd.ts";
 import type { Links } from "./links.ts";
 import { type Answer, sendRigRequest } from "./request.ts";
 import type { Members } from "./statements/causes.ts";

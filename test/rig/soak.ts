@@ -1,10 +1,10 @@
 // Runs one soak test: forms a cluster, runs users at all boxes while faults are injected, then heals
 // everything and audits the result, and what the boxes said meanwhile.
 import { join } from "node:path";
-import { defined } from "../../daemon/domain/defined.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { startSmtpServer } from "../fakes/smtp-server.ts";
-import { Chance } from "../sim/random.ts";
+import { defined } from "#domain/defined.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { Chance } from "#test/sim/random.ts";
 import { auditMovements, findViolations, type MoneyAudit } from "./audit.ts";
 import type { FaultInjector } from "./faults.ts";
 import { type SiteFacts, waitForFinalState } from "./final-state.ts";

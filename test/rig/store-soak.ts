@@ -1,12 +1,12 @@
 // Simulates years of store activity in minutes: it writes the changes of many jobs to an etcd, which gets the
 // same upkeep as on a box. The etcd's database file must grow only to the size that the live keys need.
 
-import { EtcdClient } from "../../cluster/etcd-client.ts";
-import { createStoreFile } from "../../cluster/etcd-database-file.ts";
-import { defaultStoreBytes } from "../../cluster/etcd-member.ts";
-import { type StateStore, StoreUpkeep } from "../../cluster/index.ts";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { startEtcd } from "../fakes/etcd.ts";
+import { EtcdClient } from "#cluster/etcd/etcd-client.ts";
+import { createStoreFile } from "#cluster/etcd/etcd-database-file.ts";
+import { defaultStoreBytes } from "#cluster/etcd/etcd-member.ts";
+import { type StateStore, StoreUpkeep } from "#cluster/index.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { startEtcd } from "#test/fakes/etcd.ts";
 
 /** Number of concurrent writers, like users at that many printers. */
 const writerCount = 32;

@@ -1,10 +1,10 @@
 // Simulates users at several boxes at once: they top up, spend the same credit at different boxes, print,
 // release, and retry unanswered requests.
-import { defined } from "../../daemon/domain/defined.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { PrintRefused, printJob } from "../e2e/box-process.ts";
-import { pagesPdf } from "../fixtures/pdf-documents.ts";
-import { Chance } from "../sim/random.ts";
+import { defined } from "#domain/defined.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { PrintRefused, printJob } from "#test/e2e/support/box-process.ts";
+import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
+import { Chance } from "#test/sim/random.ts";
 import { combineOutcomes, type History, type Movement } from "./history.ts";
 import type { Answer, RequestOutcome } from "./request.ts";
 import type { Site } from "./site.ts";

@@ -2,11 +2,11 @@
 // runs use the source files.
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { bundleProgram } from "../../image/joined-program.ts";
+import { bundleProgram } from "#image/joined-program.ts";
 
 const variable = "QUOIN_TEST_BOX";
 
-const hostSource = join(import.meta.dirname, "../e2e/box-host.ts");
+const hostSource = join(import.meta.dirname, "../e2e/support/box-host.ts");
 
 /** Returns the entry point of a box and of its command line. */
 export const boxProgram = (): string =>

@@ -2,7 +2,7 @@
 // in a page's source files.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findCatalogueKeys } from "../../webui/catalogue-parts.ts";
+import { findCatalogueKeys } from "#webui/catalogue-parts.ts";
 import { budgets, reportOverBudget } from "./budgets.ts";
 
 const largest = [["some-charts", 812_345]] as const;

@@ -2,7 +2,7 @@
 import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Weight } from "../../webui/weights.ts";
+import type { Weight } from "#webui/weights.ts";
 
 /** Limit for the compressed script of each app's first page, in kilobytes of 1000 bytes. */
 export const budgets: Readonly<Record<string, number>> = { portal: 150, kiosk: 150, admin: 300 };
@@ -23,7 +23,7 @@ export function reportOverBudget(weights: readonly Weight[]): string {
     ...heavy.map(({ face, bytes, largest }) =>
       [
         `${face}: its first page fetches ${(bytes / 1_000).toFixed(1)} KB of compressed script, ${budgets[face] ?? 0} are allowed.`,
-        "    Fetch what is not seen at once with lazySection() (webui/shared/lazy-section.tsx). The largest parts, in KB before compression:",
+        "    Fetch what is not seen at once with lazySection() (webui/shared/layout/lazy-section.tsx). The largest parts, in KB before compression:",
         ...largest.map(([part, of]) => `    ${(of / 1_000).toFixed(0).padStart(4)} ${part}`),
       ].join("\n"),
     ),

@@ -2,8 +2,8 @@
 // concurrently and within seconds.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { cruiseTree } from "../architecture/imports.ts";
-import { tidyTree } from "../architecture/tidy.ts";
+import { cruiseTree } from "#test/architecture/imports.ts";
+import { tidyTree } from "#test/architecture/tidy.ts";
 import { reportOverBudget, weightsOf } from "./budgets.ts";
 import { runProgram } from "./child.ts";
 
@@ -36,7 +36,9 @@ export async function runChecks(root: string): Promise<readonly CheckResult[]> {
     runTimed("lint", () =>
       tool("biome", "lint", "--error-on-warnings", "--colors=off", "--max-diagnostics=50"),
     ),
-    runTimed("format", () => tool("biome", "format", "--colors=off", "--reporter=summary")),
+    runTimed("format", () =>
+      tool("biome", "check", "--linter-enabled=false", "--colors=off", "--reporter=summary"),
+    ),
     runTimed("unused", () => tool("knip", "--no-progress")),
     runTimed("imports", () => checkImports(root)),
     runTimed("tidy", () => checkTidyRules(root)),

@@ -1,6 +1,6 @@
 // Runs a program with a time limit in its own process group, so that nothing that it starts outlives it.
 import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 export interface ProcessEnd {
   readonly code: number;

@@ -2,7 +2,7 @@
 // that failed for any other reason.
 import { AssertionError } from "node:assert";
 import type { ChildProcess } from "node:child_process";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 /** A test waited for something that did not happen in time. */
 export class DeadlineError extends Error {

@@ -4,7 +4,7 @@ import { on } from "node:events";
 import { resolve } from "node:path";
 import { suite } from "node:test";
 import { pathToFileURL } from "node:url";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 /**
  * Time to wait for errors that a test causes after it has ended. Only a process with open handles waits that

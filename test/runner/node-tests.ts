@@ -2,7 +2,7 @@
 // do, counts as failed.
 import { globSync } from "node:fs";
 import { sep } from "node:path";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { fileReport } from "./report.ts";
 import { type FileResult, fileResult } from "./results.ts";
 import { type FileRun, TestProcess } from "./test-process.ts";

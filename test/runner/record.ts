@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
-import { systemClock } from "../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { isDeadline, takeDeaths } from "./deadline.ts";
 import { takeLeftForRest } from "./quick.ts";
 

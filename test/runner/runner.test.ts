@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { createScratchTree } from "../architecture/scratch.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createScratchTree } from "#test/architecture/scratch.ts";
 import { runProgram } from "./child.ts";
 import { closingLines } from "./closing.ts";
 import { runTests, testFiles } from "./node-tests.ts";

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { errors } from "playwright-core";
-import { createScratchTree } from "../architecture/scratch.ts";
+import { createScratchTree } from "#test/architecture/scratch.ts";
 import { isDeadline } from "./deadline.ts";
 import { runTests } from "./node-tests.ts";
 import { totals } from "./results.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createScratchTree } from "../architecture/scratch.ts";
+import { createScratchTree } from "#test/architecture/scratch.ts";
 import { runTests, testFiles } from "./node-tests.ts";
 import { quickEnv } from "./quick.ts";
 import { slowFiles } from "./slow-files.ts";
@@ -52,7 +52,7 @@ test("every file in the list of slow files exists", () => {
 /** Features whose tests are not in `test/daemon/features/`. */
 const testedElsewhere: Readonly<Record<string, string>> = {
   cluster: "test/daemon/boxes/cluster-status-view.test.ts",
-  "print-room": "test/e2e/orders.test.ts",
+  "print-room": "test/e2e/printing/orders.test.ts",
 };
 
 const runsInQuickRun = (file: string): boolean =>

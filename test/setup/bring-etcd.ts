@@ -1,7 +1,7 @@
 // `npm run etcd`: downloads the etcd that a cluster needs, unless it is already installed, and prints its
 // path. `-- ARCHITECTURE FOLDER` unpacks the one for another architecture, for packaging.
 import { join } from "node:path";
-import { fetchEtcd, findEtcd, unpackEtcd } from "../../cluster/etcd-binary.ts";
+import { fetchEtcd, findEtcd, unpackEtcd } from "#cluster/etcd/etcd-binary.ts";
 
 const folder = join(import.meta.dirname, "../..", ".etcd");
 const [architecture, into] = process.argv.slice(2);

@@ -3,9 +3,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { findEtcd } from "../../cluster/index.ts";
-import { askOsv, auditLockFile } from "../../image/components/advisories.ts";
-import { listEtcd, listNode } from "../../image/components/product.ts";
+import { findEtcd } from "#cluster/index.ts";
+import { askOsv, auditLockFile } from "#image/components/advisories.ts";
+import { listEtcd, listNode } from "#image/components/product.ts";
 
 const root = join(import.meta.dirname, "../..");
 const {

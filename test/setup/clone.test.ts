@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { createScratchTree } from "../architecture/scratch.ts";
+import { createScratchTree } from "#test/architecture/scratch.ts";
 
 const root = join(import.meta.dirname, "../..");
 const nodePackage = `node-linux-${process.arch}`;

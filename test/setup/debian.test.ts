@@ -1,8 +1,8 @@
 // Tests that the tests' Debian packages are installed only on request and as root, and otherwise listed as missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Machine, requirePackages } from "../../image/host-packages.ts";
-import { leaveForRest } from "../runner/quick.ts";
+import { type Machine, requirePackages } from "#image/host-packages.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { checkDebianPackages, missingPackages } from "./debian.ts";
 import { debianPackages, needs, toolPath } from "./tools.ts";
 

@@ -5,8 +5,8 @@ import {
   isMissing,
   type Machine,
   thisMachine,
-} from "../../image/host-packages.ts";
-import { isQuickRun, leaveForRest } from "../runner/quick.ts";
+} from "#image/host-packages.ts";
+import { isQuickRun, leaveForRest } from "#test/runner/quick.ts";
 import { debianPackages, toolPath } from "./tools.ts";
 
 export function missingPackages(

@@ -1,6 +1,6 @@
 // Provides the etcd for tests: the same one that a box runs, downloaded once per checkout.
 import { join } from "node:path";
-import { fetchEtcd, findEtcd } from "../../cluster/etcd-binary.ts";
+import { fetchEtcd, findEtcd } from "#cluster/etcd/etcd-binary.ts";
 
 const folder = join(import.meta.dirname, "../..", ".etcd");
 

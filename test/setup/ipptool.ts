@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { fixture, generatedFolder } from "../fixtures/make.ts";
+import { fixture, generatedFolder } from "#test/fixtures/make.ts";
 
 const run = promisify(execFile);
 const suites = "/usr/share/cups/ipptool";

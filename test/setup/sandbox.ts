@@ -1,5 +1,5 @@
 // Lets a test file find out which sandboxing this machine supports before it declares its tests.
-import { findSandbox, type Sandbox } from "../../daemon/runtime/sandbox.ts";
+import { findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 
 /**
  * Wraps the cached promise of `findSandbox` in a new one. Otherwise node:test would attribute the tests

@@ -1,7 +1,7 @@
 // Lists the real third-party programs that tests run against, with their Debian packages.
 import { accessSync, constants, existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { isQuickRun, leaveForRest } from "../runner/quick.ts";
+import { isQuickRun, leaveForRest } from "#test/runner/quick.ts";
 import { etcdBinary } from "./etcd.ts";
 
 /**

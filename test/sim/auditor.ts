@@ -1,14 +1,15 @@
 // The simulator's auditor. It derives what is correct only from acknowledged responses and printed paper,
 // never from the box's stored state.
-import { type Account, spendableCredit } from "../../daemon/domain/money/account.ts";
-import { plainTicket } from "../../daemon/domain/jobs/document.ts";
-import { type JobId, type ReservationId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import type { Job } from "../../daemon/domain/jobs/job.ts";
-import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/money/ledger.ts";
-import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/limits/quota.ts";
-import type { Refusal } from "../../daemon/domain/refusal.ts";
-import { findViolations } from "../../daemon/state/invariants.ts";
-import { keys, type Prefix, type Records } from "../../daemon/state/keys.ts";
+
+import { type JobId, type ReservationId, type UserId, userAccount } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isQuotaAccount, type QuotaOwner } from "#domain/limits/quota.ts";
+import { type Account, spendableCredit } from "#domain/money/account.ts";
+import { isMoneyRow, type JobRow, type Row } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { findViolations } from "#state/invariants.ts";
+import { keys, type Prefix, type Records } from "#state/storage/keys.ts";
 import { checkSheets, colorsOf } from "./page-audit.ts";
 import { listSheets, type SimPrinter } from "./printer.ts";
 import { findQuotaMismatches, quotas } from "./quotas.ts";

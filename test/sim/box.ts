@@ -1,22 +1,23 @@
 // A simulated box from one start until its crash. It runs the production code for accounting, intake,
 // arrivals, releases, delivery and recovery on a simulated clock, disk, store and printer. A crash freezes
 // all pending steps, and a new instance starts from the durable data.
-import { createExecutor, followProjection, type StateStore } from "../../cluster/index.ts";
-import { BoxAccounting } from "../../daemon/accounting.ts";
-import { type DocumentFacts, plainTicket } from "../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
-import { firstPartOf } from "../../daemon/domain/jobs/job-parts.ts";
-import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
-import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
-import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";
-import { createIntake, type Intake, type LeftoverState } from "../../daemon/printing/jobs/intake.ts";
-import { findLivePart } from "../../daemon/printing/jobs/live-part.ts";
-import { Releases } from "../../daemon/printing/jobs/release.ts";
-import type { Submission } from "../../daemon/printing/jobs/submission.ts";
-import type { PrinterDevice } from "../../daemon/printing/printers/drivers/driver-interface.ts";
-import type { Clock } from "../../daemon/runtime/clock.ts";
-import type { Log } from "../../daemon/runtime/log.ts";
-import { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
+
+import { BoxAccounting } from "#accounting.ts";
+import { createExecutor, followProjection, type StateStore } from "#cluster/index.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { type DocumentFacts, plainTicket } from "#domain/jobs/document.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import { Recovery, type RecoveryDeps } from "#printing/jobs/crash-recovery.ts";
+import { createDelivery } from "#printing/jobs/delivery.ts";
+import { createIntake, type Intake, type LeftoverState } from "#printing/jobs/intake.ts";
+import { findLivePart } from "#printing/jobs/live-part.ts";
+import { Releases } from "#printing/jobs/release.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import type { PrinterDevice } from "#printing/printers/drivers/driver-interface.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
 import { recordsUnder } from "./auditor.ts";
 import { type BoxLifetime, clockOf, type SimTime } from "./clock.ts";
 import { type BugContext, bugOf, type Pay, type Plant } from "./plants.ts";

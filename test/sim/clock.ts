@@ -1,5 +1,5 @@
 // Simulated time, which advances only when all code is waiting. Timers of a crashed box never fire.
-import type { Clock } from "../../daemon/runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 interface Timer {
   readonly at: number;

@@ -1,8 +1,9 @@
 // One job that jams and is finished at the other printer, while its box is killed at a chosen step.
-import type { Ticket } from "../../daemon/domain/jobs/document.ts";
-import type { CommandId, PriceName, PrinterName, UserId } from "../../daemon/domain/ids.ts";
-import type { Row } from "../../daemon/domain/money/ledger.ts";
-import { money } from "../../daemon/domain/money/money.ts";
+
+import type { CommandId, PriceName, PrinterName, UserId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import { recordsUnder } from "./auditor.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";

@@ -2,8 +2,8 @@
 // is killed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../daemon/domain/jobs/document.ts";
-import { isSweep } from "../runner/sweeps.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { type JamPlan, simulateJams } from "./jam-simulation.ts";
 
 const pages = [true, false, false, true, false];

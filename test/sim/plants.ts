@@ -1,20 +1,15 @@
 // Planted bugs, each of which disables one safeguard of the product. The auditor must find every one.
-import {
-  AmbiguousOutcome,
-  type CommitResult,
-  StoreUnavailable,
-  type Transaction,
-} from "../../cluster/index.ts";
-import { plainTicket } from "../../daemon/domain/jobs/document.ts";
-import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
-import type { Money } from "../../daemon/domain/money/money.ts";
-import { type Refusal, refuse } from "../../daemon/domain/refusal.ts";
-import type { RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
-import type { LeftoverState } from "../../daemon/printing/jobs/intake.ts";
-import type { Releases } from "../../daemon/printing/jobs/release.ts";
-import type { Clock } from "../../daemon/runtime/clock.ts";
-import type { Command, Outcome } from "../../daemon/state/commands.ts";
-import type { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
+import { AmbiguousOutcome, type CommitResult, StoreUnavailable, type Transaction } from "#cluster/index.ts";
+import type { CommandId, JobId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { RecoveryDeps } from "#printing/jobs/crash-recovery.ts";
+import type { LeftoverState } from "#printing/jobs/intake.ts";
+import type { Releases } from "#printing/jobs/release.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { decideOnKeys } from "#state/decide/on-keys.ts";
 import { withoutDepartment } from "./quotas.ts";
 import type { Disk, SimSpool } from "./spool.ts";
 import { miswriting } from "./wrong-decisions.ts";

@@ -1,15 +1,11 @@
 // A simulated printer that keeps printing while the box is down, and logs what it really printed.
 
-import type { Ticket } from "../../daemon/domain/jobs/document.ts";
-import type { ReservationId } from "../../daemon/domain/ids.ts";
-import type { Evidence } from "../../daemon/domain/jobs/page-count-evidence.ts";
-import { type Capabilities, defaultCapabilities } from "../../daemon/domain/printers/printer-capabilities.ts";
-import type {
-  PrinterDevice,
-  PrintOrder,
-  Progress,
-} from "../../daemon/printing/printers/drivers/driver-interface.ts";
-import { Fault } from "../../daemon/runtime/faults.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import type { PrinterDevice, PrintOrder, Progress } from "#printing/printers/drivers/driver-interface.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { BoxLifetime, SimTime } from "./clock.ts";
 import type { Chance } from "./random.ts";
 import type { StepName } from "./steps.ts";

@@ -1,10 +1,10 @@
 // The simulation's three quotas: one for a single user, one for the users' department, and one for the
 // activity that all users print for.
-import type { UserId } from "../../daemon/domain/ids.ts";
-import { money } from "../../daemon/domain/money/money.ts";
-import { type QuotaAccount, type QuotaOwner, quotaAccount } from "../../daemon/domain/limits/quota.ts";
-import type { Command } from "../../daemon/state/commands.ts";
-import { keys } from "../../daemon/state/keys.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type QuotaAccount, type QuotaOwner, quotaAccount } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { DurableKeys } from "./store.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

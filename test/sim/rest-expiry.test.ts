@@ -2,20 +2,27 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Config } from "../../config/index.ts";
-import type { JobId, UserId } from "../../daemon/domain/ids.ts";
-import { HoldTimes } from "../../daemon/printing/jobs/held-time-counter.ts";
-import { startUpkeep } from "../../daemon/printing/printing-timers.ts";
-import type { Spool } from "../../daemon/printing/spool/spool.ts";
+import type { Config } from "#config/index.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
+import { startUpkeep } from "#printing/printing-timers.ts";
+import type { Spool } from "#printing/spool/spool.ts";
 import {
   assertAccepted,
   createTempDirectory,
   discardingLog as log,
-} from "../daemon/printing/spool-fixture.ts";
-import { buildDocumentFacts, byBox, hall, jobOf, operator, printedEvidence } from "../daemon/state/school.ts";
-import { ManualClock } from "../fakes/clock.ts";
-import { createMachineTime } from "../fakes/machine-time.ts";
-import { partial } from "../fakes/partial.ts";
+} from "#test/daemon/printing/spool-fixture.ts";
+import {
+  buildDocumentFacts,
+  byBox,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "#test/daemon/state/school.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { createMachineTime } from "#test/fakes/machine-time.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";
 import { furnish } from "./jam-simulation.ts";

@@ -2,7 +2,7 @@
 // release, N/2 cluster simulations and N/7 money simulations. `--money N` runs only N money simulations. The
 // first violation ends the run and prints the seed that replays it.
 import { parseArgs } from "node:util";
-import { defined } from "../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import type { PayerPlanName } from "./boxes/payer-plans.ts";
 import { ClusterSimulation } from "./boxes/simulation.ts";
 import { EventCounts, rareEvents } from "./money/events.ts";

@@ -1,6 +1,6 @@
 // A job as its sender knows it, with a price that the auditor calculates independently of the product.
-import type { QueueName, UserId } from "../../daemon/domain/ids.ts";
-import type { QueueMode } from "../../daemon/domain/printers/printing.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
 
 export const priceList = { mono: 500, color: 2000 };
 

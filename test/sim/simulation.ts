@@ -1,14 +1,14 @@
 // One seeded simulation of a single box. Users pay, send, release and cancel while the box crashes, its store
 // fails and its printer jams. Then everything heals, the auditor's checks must pass, and paying users must
 // get their prints.
-import type { BoxId, PriceName } from "../../daemon/domain/ids.ts";
-import type { Row } from "../../daemon/domain/money/ledger.ts";
-import { money } from "../../daemon/domain/money/money.ts";
+import type { BoxId, PriceName } from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import { Auditor, type Evidence } from "./auditor.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";
 import type { Plant } from "./plants.ts";
-import { type Quirk, simCapabilities, SimPrinter } from "./printer.ts";
+import { type Quirk, SimPrinter, simCapabilities } from "./printer.ts";
 import { removeQuotaCommands, setQuotaCommands } from "./quotas.ts";
 import { Chance } from "./random.ts";
 import { priceList, printsAutomatically, queueName, queues } from "./sent.ts";

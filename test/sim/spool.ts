@@ -1,10 +1,11 @@
 // A simulated disk that survives crashes, and the spool on it. Documents and delivery records are written
 // atomically.
-import type { DocumentFormat } from "../../daemon/domain/jobs/document.ts";
-import type { JobId } from "../../daemon/domain/ids.ts";
-import type { Job, JobDocument } from "../../daemon/domain/jobs/job.ts";
-import type { DeliveryRecord } from "../../daemon/printing/jobs/batches.ts";
-import type { SpoolFile } from "../../daemon/printing/spool/spool.ts";
+
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { Job, JobDocument } from "#domain/jobs/job.ts";
+import type { DeliveryRecord } from "#printing/jobs/batches.ts";
+import type { SpoolFile } from "#printing/spool/spool.ts";
 import type { Step } from "./steps.ts";
 import type { DurableKeys } from "./store.ts";
 

@@ -9,7 +9,7 @@ import {
   type StateStore,
   StoreUnavailable,
   type Transaction,
-} from "../../cluster/index.ts";
+} from "#cluster/index.ts";
 
 export interface DurableKeys {
   readonly keys: Map<string, { value: string; revision: number }>;

@@ -1,11 +1,12 @@
 // The simulator's users: they pay, send, release, cancel and stop jobs, and record each response for the
 // auditor.
-import { plainTicket, type Ticket } from "../../daemon/domain/jobs/document.ts";
-import type { CommandId, PrinterName, UserId } from "../../daemon/domain/ids.ts";
-import type { Job } from "../../daemon/domain/jobs/job.ts";
-import { money } from "../../daemon/domain/money/money.ts";
-import type { QueueMode } from "../../daemon/domain/printers/printing.ts";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
+
+import type { CommandId, PrinterName, UserId } from "#domain/ids.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { Auditor, PromisedPayment } from "./auditor.ts";
 import type { SimBox } from "./box.ts";
 import type { SimTime } from "./clock.ts";

@@ -1,5 +1,5 @@
 // Builds planted bugs, which alter what one kind of command reads or writes.
-import type { CommandName } from "../../daemon/state/commands.ts";
+import type { CommandName } from "#state/commands.ts";
 import type { DecideAll } from "./boxes/cluster.ts";
 
 export type Plant = (decide: DecideAll) => DecideAll;

@@ -1,7 +1,7 @@
 // An API client for a box in a virtual machine, acting as its administrator's browser.
 import { type IncomingMessage, request } from "node:http";
 import { buffer, text as readText } from "node:stream/consumers";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
 import { scaleDeadline } from "./guest.ts";
 
 /** Timeouts for a response from the emulated machine, and for uploading an update to it. */

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { newMachine } from "../fakes/cash-machine.ts";
+import { newMachine } from "#test/fakes/devices/cash-machine.ts";
 
 export interface CoinLine {
   readonly machine: ReturnType<typeof newMachine>;

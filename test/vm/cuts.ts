@@ -1,7 +1,7 @@
 // Cuts the power of a box in a virtual machine while users print. The box must restart by itself, its ledger
 // must verify, and no user may be charged twice.
 import assert from "node:assert/strict";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
 import type { Machine } from "./machine.ts";
 import { pollSlowly, type Site, sendDocument, vmTimeoutMs } from "./site.ts";
 

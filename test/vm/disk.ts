@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { slotBytes } from "../../image/disk/partitions.ts";
+import { slotBytes } from "#image/disk/partitions.ts";
 import { cutUnderLoad } from "./cuts.ts";
 import { makeStick } from "./machine.ts";
 import type { Site } from "./site.ts";

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { connect } from "node:tls";
 import { promisify } from "node:util";
-import { generateFixtures } from "../fixtures/make.ts";
+import { generateFixtures } from "#test/fixtures/make.ts";
 import { scaleDeadline } from "./guest.ts";
 import type { Site } from "./site.ts";
 

@@ -1,7 +1,7 @@
 // Describes the computer that QEMU emulates, as `--arch` chooses it. Its firmware has Microsoft's keys enrolled,
 // as on retail machines.
 import { parseArgs } from "node:util";
-import { parseArchitecture } from "../../image/architectures.ts";
+import { parseArchitecture } from "#image/architectures.ts";
 
 const pc = {
   architecture: parseArchitecture("amd64"),

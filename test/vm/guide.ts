@@ -2,14 +2,14 @@
 // step's duration.
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { launchOptions } from "../e2e/shared-browser.ts";
-import { firstRunShots } from "../manual/first-run-shots.ts";
-import { createTranslator } from "../manual/shot.ts";
-import { registerNewBox } from "../manual/walk.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { launchOptions } from "#test/e2e/support/browser/shared-browser.ts";
+import { firstRunShots } from "#test/manual/first-run-shots.ts";
+import { createTranslator } from "#test/manual/shot.ts";
+import { registerNewBox } from "#test/manual/walk.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
 import { hostAddress } from "./machine.ts";
 import { type Site, vmTimeoutMs } from "./site.ts";
-import { screenshotFolder } from "../setup/pictures.ts";
 
 const language = "en";
 const text = createTranslator(language);

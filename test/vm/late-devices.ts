@@ -1,6 +1,6 @@
 // Plugs a CDC ACM reader and a USB printer into a running box that has seen neither kind before.
 import { connect } from "node:net";
-import { startPjlPrinter } from "../fakes/pjl-printer.ts";
+import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
 import { card, pollSlowly, type Site, terminals, waitForAmelie, waitForDevice } from "./site.ts";
 import { redirectUsb } from "./usb-redirection.ts";
 

@@ -8,9 +8,9 @@ import { connect, type Socket } from "node:net";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
-import { bootStartMiB } from "../../image/disk/partitions.ts";
+import { bootStartMiB } from "#image/disk/partitions.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { formatGrubEnvironment } from "#update-format/boot-choice.ts";
 import { guest } from "./guest.ts";
 
 /** Offset of the boot partition in the image, in mtools syntax. */

@@ -1,7 +1,7 @@
 // Checks that the image finds the servers of a Windows domain in .local, and takes its controller's time.
 import assert from "node:assert/strict";
-import { startTimeServer } from "../fakes/site-servers.ts";
-import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
+import { baseOf, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
+import { startTimeServer } from "#test/fakes/site-servers.ts";
 import { scaleDeadline } from "./guest.ts";
 import { pollSlowly, type Site } from "./site.ts";
 

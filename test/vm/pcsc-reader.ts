@@ -3,7 +3,7 @@
 // then the data.
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { cards, type VirtualCard } from "../fakes/pcscd.ts";
+import { cards, type VirtualCard } from "#test/fakes/devices/pcscd.ts";
 import { card, pollSlowly, type Site, terminals, waitForAmelie, waitForDevice } from "./site.ts";
 
 const messages = { readerAdd: 3, atr: 5, apdu: 7 } as const;

@@ -1,10 +1,10 @@
 // Takes screenshots of a box in a virtual machine: its first page, its updates, its installation and its shutdown.
 import { type Browser, chromium, type Page } from "playwright-core";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { sizes } from "../e2e/browser.ts";
-import { launchOptions } from "../e2e/shared-browser.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { sizes } from "#test/e2e/support/browser/browser.ts";
+import { launchOptions } from "#test/e2e/support/browser/shared-browser.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
 import { password, type Site, vmTimeoutMs } from "./site.ts";
-import { screenshotFolder } from "../setup/pictures.ts";
 
 async function openPage(
   browser: Browser,

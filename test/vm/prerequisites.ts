@@ -2,10 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { logProgress } from "../../image/build-command.ts";
-import { requirePackages } from "../../image/host-packages.ts";
-import about from "../../package.json" with { type: "json" };
-import { needsOwnNetwork } from "../setup/own-network.ts";
+import { logProgress } from "#image/build-command.ts";
+import { requirePackages } from "#image/host-packages.ts";
+import about from "#package.json" with { type: "json" };
+import { needsOwnNetwork } from "#test/setup/own-network.ts";
 import { guest } from "./guest.ts";
 
 const root = join(import.meta.dirname, "../..");

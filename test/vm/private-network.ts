@@ -4,7 +4,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { dnsmasqOptions } from "../fakes/dnsmasq.ts";
+import { dnsmasqOptions } from "#test/fakes/dnsmasq.ts";
 
 const inside = "QUOIN_VM_NETWORK";
 

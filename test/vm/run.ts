@@ -15,11 +15,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { parseArchitecture } from "../../image/architectures.ts";
-import { endFailuresWithSentence } from "../../image/build-command.ts";
-import { runMorning } from "../bench/morning/morning.ts";
-import { checkListOf } from "../image/cyclonedx-schema.ts";
+import { parseArchitecture } from "#image/architectures.ts";
+import { endFailuresWithSentence } from "#image/build-command.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { runMorning } from "#test/bench/morning/morning.ts";
+import { checkListOf } from "#test/image/cyclonedx-schema.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
 import { RemoteBox } from "./box.ts";
 import { coinAdapter, openCoinLine } from "./coins.ts";
 import { startFrom } from "./controllers.ts";
@@ -55,7 +56,6 @@ import {
   touchScreen,
 } from "./site.ts";
 import { checkUpdateSize, tryUpdates, updateCluster } from "./updates.ts";
-import { screenshotFolder } from "../setup/pictures.ts";
 
 const root = join(import.meta.dirname, "../..");
 endFailuresWithSentence();
@@ -105,7 +105,7 @@ const ports = { http: 8080, ipp: 8631, printer: 8632 };
 async function startPrinter(): Promise<{ readonly paper: string; stop(): void }> {
   const paper = join(folder, "paper");
   const options = ["--paper", paper, "--port", String(ports.printer)];
-  const child = spawn(process.execPath, [join(root, "test/fakes/printer-main.ts"), ...options], {
+  const child = spawn(process.execPath, [join(root, "test/fakes/printers/printer-main.ts"), ...options], {
     stdio: ["pipe", "pipe", 2],
   });
   await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line");

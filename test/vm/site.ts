@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { printJob, until } from "../e2e/box-process.ts";
-import { generateFixtures } from "../fixtures/make.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { printJob, until } from "#test/e2e/support/box-process.ts";
+import { generateFixtures } from "#test/fixtures/make.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
 import type { RemoteBox } from "./box.ts";
 import { type CoinLine, coinAdapter, coinPort } from "./coins.ts";
 import { scaleDeadline } from "./guest.ts";
 import { hostAddress, type Machine, type MachineParts } from "./machine.ts";
-import { screenshotFolder } from "../setup/pictures.ts";
 
 export interface Site {
   /** The running machine, replaced after each power cut. */

@@ -6,14 +6,9 @@ import { createHash, createPrivateKey, generateKeyPairSync, type KeyObject } fro
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { defined } from "../../daemon/domain/defined.ts";
-import {
-  openBundle,
-  parseUnverifiedHeader,
-  type Release,
-  signUpdateHeader,
-} from "../../daemon/update-format/bundle.ts";
-import about from "../../package.json" with { type: "json" };
+import { defined } from "#domain/defined.ts";
+import about from "#package.json" with { type: "json" };
+import { openBundle, parseUnverifiedHeader, type Release, signUpdateHeader } from "#update-format/bundle.ts";
 import { guest } from "./guest.ts";
 import { pollSlowly, type Site, vmTimeoutMs } from "./site.ts";
 

@@ -6,17 +6,17 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { contract } from "../../daemon/contract.ts";
-import { buildOpenApiDocument } from "../../daemon/http/openapi.ts";
-import type { ApiDocument } from "../../daemon/http/openapi-document.ts";
-import { buildCurlExample } from "../../webui/admin/integrations/api-reference/example.ts";
+import { contract } from "#contract.ts";
+import { buildOpenApiDocument } from "#http/openapi.ts";
+import type { ApiDocument } from "#http/openapi-document.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { needs } from "#test/setup/tools.ts";
+import { buildCurlExample } from "#webui/admin/integrations/api-reference/example.ts";
 import {
   type Call,
   findCallsBySubject,
   formatRange,
-} from "../../webui/admin/integrations/api-reference/openapi.ts";
-import { signInBrowser, startFurnishedApi } from "../daemon/http/api-fixture.ts";
-import { needs } from "../setup/tools.ts";
+} from "#webui/admin/integrations/api-reference/openapi.ts";
 
 const document = JSON.parse(JSON.stringify(buildOpenApiDocument(contract, "0.1.0"))) as ApiDocument;
 const all = findCallsBySubject(document, "", () => "").flatMap(({ calls }) => calls);

@@ -7,7 +7,7 @@ import {
   countAudiences,
   listGroups,
   proposeAudience,
-} from "../../webui/admin/first-run/audiences.ts";
+} from "#webui/admin/first-run/audiences.ts";
 
 test("a group is proposed as pupils or staff only if its whole name says so", () => {
   const names = [

@@ -2,8 +2,8 @@
 // all of the report's filters.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ReportView } from "../../daemon/features/reports/routes/reports.ts";
-import { buildDrillDownUrl } from "../../webui/admin/reports/drill-down.ts";
+import type { ReportView } from "#features/reports/routes/reports.ts";
+import { buildDrillDownUrl } from "#webui/admin/reports/drill-down.ts";
 
 const total = { key: "", name: "Total", values: [9] };
 const report = (by: ReportView["by"]) => ({ by, from: "2026-12-01", to: "2026-12-31", total });

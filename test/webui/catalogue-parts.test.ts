@@ -1,7 +1,7 @@
 // Tests which imports the build follows when it collects the translated texts that a page uses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findAllImports, findStaticImports } from "../../webui/catalogue-parts.ts";
+import { findAllImports, findStaticImports } from "#webui/catalogue-parts.ts";
 
 test("the web build's import scanner follows value imports and re-exports, on one line or several", () => {
   const source = [

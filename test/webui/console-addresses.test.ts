@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { placeKinds, placePresets, type TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
-import { catalogues } from "../../daemon/words/catalogues.ts";
-import { say } from "../../daemon/words/index.ts";
-import { allReports, reportUrl } from "../../webui/admin/reports/report-address.ts";
+import { placeKinds, placePresets, type TabTopic } from "#domain/boxes/place-kind.ts";
+import { allReports, reportUrl } from "#webui/admin/reports/report-address.ts";
+import { catalogues } from "#words/catalogues.ts";
+import { say } from "#words/index.ts";
 import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
 
 const released =

@@ -1,8 +1,8 @@
 // Loads the console's list of pages into Node. Vite compiles its JSX; styles are left out.
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
-import type { Key } from "../../daemon/words/index.ts";
+import type { TabTopic } from "#domain/boxes/place-kind.ts";
+import type { Key } from "#words/index.ts";
 
 type MenuName = Extract<Key, `menu.${string}`>;
 
@@ -45,7 +45,8 @@ const withoutStyles = {
 /** Loads a module of the console by its path below `webui/admin/`. The caller declares what it reads of it. */
 export async function loadConsoleModule<Module>(path: string): Promise<Module> {
   const vite = await import(createRequire(join(root, "package.json")).resolve("vite"));
-  const { module } = await vite.runnerImport(join(root, "admin", path), { root, plugins: [withoutStyles] });
+  const config = { root, plugins: [withoutStyles], resolve: { tsconfigPaths: true } };
+  const { module } = await vite.runnerImport(join(root, "admin", path), config);
   return module;
 }
 

@@ -1,7 +1,7 @@
 // Tests CSV exports: a spreadsheet can open them, and executes no formula in them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toCsv } from "../../webui/shared/csv.ts";
+import { toCsv } from "#webui/shared/tables/csv.ts";
 
 test("CSV exports use each language's separator and decimal sign, and RFC 4180 line endings", () => {
   assert.equal(

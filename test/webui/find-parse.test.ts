@@ -2,7 +2,7 @@
 // part of an incomplete one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ParsedCommand, parseCommand, type Verbs } from "../../webui/admin/find/parse.ts";
+import { type ParsedCommand, parseCommand, type Verbs } from "#webui/admin/find/parse.ts";
 
 const french: Verbs = {
   why: ["pourquoi"],

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { requestApi, startTestApi } from "../daemon/http/api-fixture.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
 const { pages, findFix } = await loadConsolePages();

@@ -1,7 +1,7 @@
 // Tests the wizard's guess whether a list holds pupils or staff.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { guessListKind } from "../../webui/admin/first-run/list-kind.ts";
+import { guessListKind } from "#webui/admin/first-run/list-kind.ts";
 
 test("a list is judged by its file's name, then by its columns, and holds pupils in doubt", () => {
   for (const [file, heads, kind] of [

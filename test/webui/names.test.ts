@@ -1,7 +1,7 @@
 // Tests converting typed printer and queue names into URL-safe ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sortByName, toPrinterUri, toUrlName } from "../../webui/shared/names.ts";
+import { sortByName, toPrinterUri, toUrlName } from "#webui/shared/names.ts";
 
 test("a name typed in the console is made URL-safe by dropping accents and turning spaces into hyphens", () => {
   for (const [typed, name] of [

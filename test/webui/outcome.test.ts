@@ -1,8 +1,8 @@
 // Tests the message that names the jobs that an undo could not restore.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { say } from "../../daemon/words/index.ts";
-import { describeUndoFailures } from "../../webui/admin/parts/bulk-result.ts";
+import { describeUndoFailures } from "#webui/admin/parts/lists/bulk-result.ts";
+import { say } from "#words/index.ts";
 
 test("undoing an action on several jobs gives a message naming each job for which it failed, and none if all succeeded", () => {
   const words: Parameters<typeof describeUndoFailures>[0] = {

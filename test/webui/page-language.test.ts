@@ -1,7 +1,7 @@
 // Tests which language a page starts in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { choosePageLanguage } from "../../webui/shared/page-language.ts";
+import { choosePageLanguage } from "#webui/shared/languages/page-language.ts";
 
 test("the portal follows the reader among the place's languages, and else is in English", () => {
   const portal = { app: "portal", saved: null } as const;

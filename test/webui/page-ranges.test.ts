@@ -1,7 +1,7 @@
 // Tests converting between tapped pages and typed page ranges.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatPageRanges, parsePageRanges } from "../../webui/portal/page-ranges.ts";
+import { formatPageRanges, parsePageRanges } from "#webui/portal/jobs/page-ranges.ts";
 
 test("typed page ranges select the matching pages", () => {
   for (const [text, pages] of [

@@ -26,7 +26,7 @@ interface PriceFacts {
     theirs: Prices,
   ): Record<"label" | "mine" | "theirs", string>[];
 }
-const load = (): Promise<PriceFacts> => loadPlainModule("admin/printers/price-facts.ts");
+const load = (): Promise<PriceFacts> => loadPlainModule("admin/printers/prices/price-facts.ts");
 
 test("the price form sends only the prices and size factors that changed, also to zero", async () => {
   const { findChangedPrices } = await load();

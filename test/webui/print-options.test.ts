@@ -1,8 +1,8 @@
 // Tests that the console and the box agree on print options.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isFinishKind, unsetValue } from "../../webui/admin/printers/print-options.ts";
-import * as box from "../../daemon/domain/jobs/option-choices.ts";
+import * as box from "#domain/jobs/options/option-choices.ts";
+import { isFinishKind, unsetValue } from "#webui/admin/printers/print-options.ts";
 
 test("the console has the box's default for each option, and knows the same finishes", () => {
   for (const name of box.optionNames)

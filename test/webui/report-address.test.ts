@@ -1,9 +1,9 @@
 // Tests the list of the console's reports, and their addresses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reportNames } from "../../daemon/domain/reports/report.ts";
-import { findNewAddress } from "../../webui/admin/moved-pages.ts";
-import { allReports, mayReadReport, reportUrl } from "../../webui/admin/reports/report-address.ts";
+import { reportNames } from "#domain/reports/report.ts";
+import { findNewAddress } from "#webui/admin/moved-pages.ts";
+import { allReports, mayReadReport, reportUrl } from "#webui/admin/reports/report-address.ts";
 
 const listReadable = (...held: string[]) =>
   allReports.filter((name) => mayReadReport(name, (permission) => held.includes(permission)));

@@ -1,8 +1,8 @@
 // Tests the table of limits that the build of the pages derives from the API's contract.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readAppSources } from "../../webui/catalogue-parts.ts";
-import { buildRouteTable } from "../../webui/route-facts.ts";
+import { readAppSources } from "#webui/catalogue-parts.ts";
+import { buildRouteTable } from "#webui/route-facts.ts";
 
 const fieldsOf = (route: string) => buildRouteTable(`"${route}"`)[route]?.fields ?? {};
 

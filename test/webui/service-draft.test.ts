@@ -1,7 +1,7 @@
 // Tests what the form of a sign-in service saves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Draft, toDraft, toRequestBody } from "../../webui/admin/sign-in/service-draft.ts";
+import { type Draft, toDraft, toRequestBody } from "#webui/admin/sign-in/service-draft.ts";
 
 const save = (typed: Partial<Draft>): Record<string, unknown> =>
   toRequestBody({ ...toDraft(undefined), ...typed });

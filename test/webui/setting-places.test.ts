@@ -3,22 +3,22 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
-import { formatSettingValue, settings } from "../../config/index.ts";
 import { parse } from "yaml";
-import { en } from "../../daemon/words/en.ts";
-import { settings as frenchSettings } from "../../daemon/words/fr/settings.ts";
-import { reportUrl } from "../../webui/admin/reports/report-address.ts";
+import { formatSettingValue, settings } from "#config/index.ts";
+import { reportUrl } from "#webui/admin/reports/report-address.ts";
+import { en } from "#words/en.ts";
+import { settings as frenchSettings } from "#words/fr/settings.ts";
 import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
 
 const { pages, findFix } = await loadConsolePages();
 const { settingGroups } = await loadConsoleModule<{
   settingGroups: Record<string, { at: string; names: string[] }>;
-}>("parts/setting-groups.ts");
+}>("parts/settings/setting-groups.ts");
 const { settingLinks, findRefusalLink, findMovedSetting } = await loadConsoleModule<{
   findMovedSetting: (query: URLSearchParams) => string | undefined;
   settingLinks: Record<string, string>;
   findRefusalLink: (code: string, facts: object) => string | undefined;
-}>("parts/setting-links.ts");
+}>("parts/settings/setting-links.ts");
 const { findPlaces, findPersonQuestion } = await loadConsoleModule<{
   findPlaces: (text: string, language: string, reachable: object) => { at: string }[];
   findPersonQuestion: (
@@ -149,8 +149,9 @@ test("after the first run, no page has a second form for a setting", () => {
 
 test("a list is shown and typed with commas, and roles in the reader's language", async () => {
   type Convert = (setting: object, text: string, language: string) => string;
-  const { toTypedText, toApiText } =
-    await loadConsoleModule<Record<"toTypedText" | "toApiText", Convert>>("parts/setting-lists.ts");
+  const { toTypedText, toApiText } = await loadConsoleModule<Record<"toTypedText" | "toApiText", Convert>>(
+    "parts/settings/setting-lists.ts",
+  );
   const lists = [
     ["printers.ports", [2501, 2502], "2501, 2502"],
     ["mail.anomalies", ["technician", "o'neil@site.example"], "Technicien, o'neil@site.example"],

@@ -2,7 +2,7 @@
 // password.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isSnmpEdited } from "../../webui/admin/printers/snmp-fields.ts";
+import { isSnmpEdited } from "#webui/admin/printers/printer/snmp-fields.ts";
 
 test("saving a printer's form unchanged keeps its SNMP passwords", () => {
   const known = { user: "quoin", authentication: "sha1", encrypts: true } as const;

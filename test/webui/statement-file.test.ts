@@ -7,7 +7,7 @@ type StatementFile = Record<
   "toStatementCsv" | "toHistoryCsv",
   (words: TestWords, rows: readonly object[]) => string
 >;
-const load = (): Promise<StatementFile> => loadPlainModule("portal/statement-file.ts");
+const load = (): Promise<StatementFile> => loadPlainModule("portal/credit/statement-file.ts");
 const readRows = (csv: string): string[] => csv.trim().split("\r\n").slice(1);
 
 test("a statement's file adds up a charge's pages, and has amounts in units of the currency", async () => {

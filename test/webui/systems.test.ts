@@ -1,7 +1,7 @@
 // Tests that the add-a-printer page opens with the instructions for the reader's device.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { detectSystem } from "../../webui/portal/systems.ts";
+import { detectSystem } from "#webui/portal/devices/systems.ts";
 
 test("the device type is detected from the browser, including an iPad that claims to be a Mac", () => {
   const mac =

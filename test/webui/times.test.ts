@@ -1,7 +1,7 @@
 // Tests how the console reads and shows price factors.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatFactor, parsePriceFactor } from "../../webui/admin/printers/price-factors.ts";
+import { formatFactor, parsePriceFactor } from "#webui/admin/printers/prices/price-factors.ts";
 
 test("a paper size's price factor is parsed with a decimal comma or point, and shown with the language's decimal sign", () => {
   assert.deepEqual(

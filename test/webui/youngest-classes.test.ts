@@ -1,7 +1,7 @@
 // Tests which classes the setup wizard suggests as the youngest.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findYoungestClasses } from "../../webui/admin/first-run/youngest-classes.ts";
+import { findYoungestClasses } from "#webui/admin/first-run/youngest-classes.ts";
 
 test("a school's lowest-grade classes are recognised from French or English class names, and not guessed from other names", () => {
   assert.deepEqual(findYoungestClasses(["3e A", "6e A", "6B", "5e A", "Tle D"]), ["6e A", "6B"]);

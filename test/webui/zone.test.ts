@@ -2,9 +2,9 @@
 // from all the tested ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nextMonday, parseLocalTime, startOfNextDay } from "../../webui/shared/time-zone.ts";
-import { fc } from "../runner/properties.ts";
-import { isSweep } from "../runner/sweeps.ts";
+import { fc } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { nextMonday, parseLocalTime, startOfNextDay } from "#webui/shared/time-zone.ts";
 
 const iso = (at: number | undefined): string | undefined =>
   at === undefined ? undefined : new Date(at).toISOString();

@@ -1,17 +1,18 @@
 // Entry point of the admin console. A new box shows the setup wizard first.
 
+import "#shared/layout/root.tsx"; // First, because styles apply in the order of their imports.
 import type { ReactNode } from "react";
 import { Route, Switch, useRoute, useSearchParams } from "wouter";
-import { lazySection } from "../shared/lazy-section.tsx";
-import { renderApp } from "../shared/root.tsx";
-import { SignedIn, sessionQuery } from "../shared/session.tsx";
-import { ToastProvider } from "../shared/toast.tsx";
-import { useWords } from "../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { renderApp } from "#shared/layout/root.tsx";
+import { ToastProvider } from "#shared/layout/toast.tsx";
+import { SignedIn, sessionQuery } from "#shared/sign-in/session.tsx";
+import { SetupGate, setupQuery } from "./first-run/set-up.tsx";
 import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
-import { SetupGate, setupQuery } from "./first-run/set-up.tsx";
 import "./frame/look.css";
-import "../shared/thumbs.css";
+import "#shared/layout/thumbs.css";
 
 /** Loaded lazily, because the wizard runs only once per box. */
 const SetupWizard = lazySection(() => import("./first-run/wizard.tsx").then((file) => file.SetupWizard), 640);

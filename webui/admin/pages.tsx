@@ -10,22 +10,23 @@ import {
   IconPrinter,
   IconUsers,
 } from "@tabler/icons-react";
-import type { HelpAddress } from "../help/chapters.ts";
+import type { HelpAddress } from "#help/chapters.ts";
 import { backupPages } from "./backup/pages.tsx";
 import { boxRecords, clusterPages, statusPages } from "./cluster/pages.tsx";
-import { devicePages } from "./devices/pages.tsx";
 import { ledgerPages, refundPages, vatPages } from "./credit/pages.tsx";
+import { devicePages } from "./devices/pages.tsx";
+import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
 import { leasePages, leaseRecords } from "./leases/pages.tsx";
-import { budgetPages, budgetRecords, groupPages, limitPages, rulePages } from "./who-may-what/pages.tsx";
+import { listPages } from "./lists/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
-import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts/console-page.ts";
+import type { ConsolePage, FixLink, MenuKey, MenuTab, RecordPage } from "./parts/frame/console-page.ts";
 import type { Permission } from "./parts/permissions.tsx";
-import { findSettingLink } from "./parts/setting-links.ts";
+import { findSettingLink } from "./parts/settings/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords, sitePages, unitPages, visitorPages } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
@@ -33,12 +34,11 @@ import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
 import { closedMonthPages, reportRecords, reportsTab } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
-import { signInPages } from "./sign-in/pages.tsx";
-import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
 import { advancedPages, establishmentPages, securityPages } from "./settings/pages.tsx";
-import { listPages } from "./lists/pages.tsx";
+import { signInPages } from "./sign-in/pages.tsx";
 import { closingPages, tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
+import { budgetPages, budgetRecords, groupPages, limitPages, rulePages } from "./who-may-what/pages.tsx";
 
 /** An entry of the main menu. Its tabs are shown above each of its pages. */
 export interface MenuHead {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Language } from "../../daemon/words/index.ts";
+import type { Language } from "#words/index.ts";
 import { type ChapterId, chapters } from "./chapters.ts";
 import { type Chapter, type Picture, renderChapter } from "./render.ts";
 import { readWebpSize } from "./webp.ts";

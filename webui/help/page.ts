@@ -1,7 +1,8 @@
 // Renders the manual's pages as plain HTML that works without JavaScript: contents, chapter, and previous and
 // next links.
+
+import { languageNames } from "#shared/languages/language-names.ts";
 import { type Key, type Language, languages, say } from "../../daemon/words/index.ts";
-import { languageNames } from "../shared/language-names.ts";
 import type { Manual } from "./book.ts";
 import { type ChapterId, chapters, manualParts, type PartId } from "./chapters.ts";
 import type { Chapter } from "./render.ts";

@@ -2,7 +2,7 @@
 // HTML is not allowed, apart from a heading's anchor.
 import { basename } from "node:path";
 import MarkdownIt, { type Token } from "markdown-it";
-import type { Language } from "../../daemon/words/index.ts";
+import type { Language } from "#words/index.ts";
 import type { ChapterId } from "./chapters.ts";
 import { typeset } from "./typography.ts";
 

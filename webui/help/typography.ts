@@ -1,6 +1,6 @@
 // Adds typographic apostrophes and French non-breaking spaces, so that chapters can be written on any
 // keyboard.
-import type { Language } from "../../daemon/words/index.ts";
+import type { Language } from "#words/index.ts";
 
 const narrowNoBreakSpace = "\u202f";
 const noBreakSpace = "\u00a0";

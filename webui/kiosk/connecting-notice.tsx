@@ -1,9 +1,9 @@
 // Full-page notice shown while the kiosk is connecting or is not paired with a terminal.
 import { Loader } from "@mantine/core";
-import { Logo } from "../shared/logo.tsx";
-import cover from "./cover.module.css";
+import { Logo } from "#shared/layout/logo.tsx";
 import head from "./head.module.css";
 import css from "./kiosk.module.css";
+import cover from "./start/cover.module.css";
 
 export function ConnectionNotice({
   title,

@@ -2,8 +2,8 @@
 import { type ElementProps, Loader, UnstyledButton, type UnstyledButtonProps } from "@mantine/core";
 import { type Icon, IconAlertTriangle, IconArrowLeft, IconArrowRight } from "@tabler/icons-react";
 import { type ReactNode, useContext, useEffect, useRef } from "react";
-import { useWords } from "../shared/words.tsx";
-import { HasKeypadContext, usePress } from "./keys.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { HasKeypadContext, usePress } from "./input/keys.ts";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
 

@@ -1,7 +1,7 @@
 // The last seconds of a session. It says whose session that is, and only its keys answer a touch.
 import { IconArrowRight, IconCopy, IconList } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import { payerLabel } from "../../daemon/words/purses.ts";
+import { payerLabel } from "#words/money/purses.ts";
 import { Heading } from "./controls.tsx";
 import look from "./countdown.module.css";
 import { KeyBar } from "./frame.tsx";

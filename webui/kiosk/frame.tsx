@@ -1,11 +1,11 @@
 // The bar of keys at the foot of the screen. Its three places never move: leave, the printer, print.
 import { IconLogout } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { returnSentence } from "../../daemon/words/photocopy-sentences.ts";
-import { useWords } from "../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { returnSentence } from "#words/printing/photocopy-sentences.ts";
 import { KeyBadge, TouchButton } from "./controls.tsx";
 import frame from "./frame.module.css";
-import { usePress } from "./keys.ts";
+import { usePress } from "./input/keys.ts";
 
 interface KeyBarProps {
   /** The amount that leaving returns. */

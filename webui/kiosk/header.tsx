@@ -1,17 +1,17 @@
 // Header of the kiosk. It shows the user's name and credit, or else the printer's name. It also has a
 // language switch, which applies only to the current session.
 import { IconFlask } from "@tabler/icons-react";
-import { payerLabel } from "../../daemon/words/purses.ts";
-import { callApi } from "../shared/api.ts";
+import { callApi } from "#shared/api.ts";
+import { payerLabel } from "#words/money/purses.ts";
 import { TouchButton } from "./controls.tsx";
-import { EstablishmentLogo } from "./establishment.tsx";
 import head from "./head.module.css";
-import { type HelpState, HelpToggle } from "./help.tsx";
-import { PrinterStates } from "./printers.tsx";
+import { type HelpState, HelpToggle } from "./help/help.tsx";
+import { PrinterStates } from "./jobs/printers.tsx";
 import { type KioskScreen, type KioskView, type ListRow, type Order, showsCopier } from "./screens.ts";
-import type { SimulationState } from "./simulation.tsx";
+import type { SimulationState } from "./simulation/simulation.tsx";
+import { EstablishmentLogo } from "./start/establishment.tsx";
+import { LanguageButtons } from "./start/language-buttons.tsx";
 import { sanitizeText, useWording } from "./wording.ts";
-import { LanguageButtons } from "./language-buttons.tsx";
 
 export function KioskHeader({
   screen,

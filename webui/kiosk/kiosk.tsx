@@ -3,22 +3,27 @@
 import { IconCloudOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useRef, useState } from "react";
-import { lazyComponent } from "../shared/lazy-component.tsx";
-import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../shared/words.tsx";
+import {
+  CurrencyContext,
+  PrinterTitlesContext,
+  TimeZoneContext,
+  useWords,
+} from "#shared/languages/words.tsx";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { ConnectionNotice } from "./connecting-notice.tsx";
-import cover from "./cover.module.css";
 import { KioskHeader } from "./header.tsx";
-import { useHelp } from "./help.tsx";
-import { createPress, HasKeypadContext, PressProvider, useKeyboard } from "./keys.ts";
+import { useHelp } from "./help/help.tsx";
+import { createPress, HasKeypadContext, PressProvider, useKeyboard } from "./input/keys.ts";
+import { TerminalPrintersProvider } from "./jobs/printers.tsx";
 import css from "./kiosk.module.css";
 import { useLiveScreen } from "./live.ts";
-import { bindingQuery, isUnbound } from "./pairing.ts";
-import { TerminalPrintersProvider } from "./printers.tsx";
 import { CurrentScreen } from "./screen.tsx";
 import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
-import { Simulation, useSimulation } from "./simulation.tsx";
+import { Simulation, useSimulation } from "./simulation/simulation.tsx";
+import cover from "./start/cover.module.css";
+import { bindingQuery, isUnbound } from "./start/pairing.ts";
 
-const HelpPanel = lazyComponent(() => import("./help-panel.tsx").then((file) => file.default));
+const HelpPanel = lazyComponent(() => import("./help/help-panel.tsx").then((file) => file.default));
 
 export function Kiosk() {
   const { say } = useWords();

@@ -1,7 +1,7 @@
 // Streams the terminal's screen from the box, one JSON line per change, and reconnects when the connection
 // breaks.
 import { useEffect, useSyncExternalStore } from "react";
-import { apiHeaders, apiUrl } from "../shared/api.ts";
+import { apiHeaders, apiUrl } from "#shared/api.ts";
 import type { KioskScreen, KioskView } from "./screens.ts";
 
 /** Reconnect after this much silence. The box sends at least an empty line every 15 seconds. */

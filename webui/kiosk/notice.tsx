@@ -1,7 +1,7 @@
 // Transitional kiosk screens: loading the user's jobs, a message from the box, or an error.
 import { IconArrowRight, IconCheck, IconClock, IconCreditCard, IconInfoCircle } from "@tabler/icons-react";
-import { insertSentence } from "../../daemon/words/photocopy-sentences.ts";
-import { callApi } from "../shared/api.ts";
+import { callApi } from "#shared/api.ts";
+import { insertSentence } from "#words/printing/photocopy-sentences.ts";
 import {
   ButtonBar,
   ContinueButton,
@@ -11,7 +11,7 @@ import {
   ScreenBody,
   Spinner,
 } from "./controls.tsx";
-import { useJobWording } from "./job-wording.ts";
+import { useJobWording } from "./jobs/job-wording.ts";
 import css from "./kiosk.module.css";
 import type { ScreenOf } from "./screens.ts";
 import { sanitizeText, useWording } from "./wording.ts";

@@ -1,5 +1,6 @@
 // Screens of a photocopy without an account: the ways to pay, and then the credit that counts down.
 import { Fragment } from "react";
+import QrCode from "#shared/qr-code.tsx";
 import {
   changeSentence,
   coinLabel,
@@ -8,16 +9,15 @@ import {
   judgeChange,
   listTariff,
   nextStepSentence,
-} from "../../daemon/words/photocopy-sentences.ts";
-import { AmountList, ShareBar } from "./amounts.tsx";
+} from "#words/printing/photocopy-sentences.ts";
 import { Heading, KeyBadge, TouchButton } from "./controls.tsx";
 import { KeyBar } from "./frame.tsx";
-import { usePress } from "./keys.ts";
-import QrCode from "../shared/qr-code.tsx";
-import phone from "./code.module.css";
+import phone from "./input/code.module.css";
+import { usePress } from "./input/keys.ts";
 import css from "./kiosk.module.css";
+import { AmountList, ShareBar } from "./money/amounts.tsx";
 import type { ScreenOf } from "./screens.ts";
-import look from "./walk-up.module.css";
+import look from "./start/walk-up.module.css";
 import { useWording } from "./wording.ts";
 
 type Offer = NonNullable<ScreenOf<"copying">["offer"]>;

@@ -1,7 +1,7 @@
 // Shows on the sign-in screen why the box refused a sign-in. This component has its own file so that it is
 // downloaded only after the first screen is shown.
-import { useWords } from "../shared/words.tsx";
-import { useJobWording } from "./job-wording.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { useJobWording } from "./jobs/job-wording.ts";
 import type { Problem } from "./screens.ts";
 
 export default function ProblemText({ problem }: { readonly problem: Problem }) {

@@ -1,14 +1,15 @@
 // Scanning from the terminal, in four steps: options and destination, progress, size and price before
 // sending, and the result.
-import { offerSentences, priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
+
 import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
-import { formatBytes } from "../../daemon/words/format.ts";
-import { useApiAction } from "../shared/actions.ts";
-import type { Bound } from "../shared/form.tsx";
-import { setAnswer } from "../shared/queries.ts";
+import type { KioskScanView } from "#features/scans/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import type { Bound } from "#shared/forms/form.tsx";
+import { setAnswer } from "#shared/queries.ts";
+import { formatBytes } from "#words/format.ts";
+import { offerSentences, priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { ButtonBar, Emblem, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import panel from "./scan-panel.module.css";

@@ -1,8 +1,8 @@
 // Renders the terminal's current screen: the sign-in screen, or a screen of the user's session.
-import { lazyComponent } from "../shared/lazy-component.tsx";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import css from "./kiosk.module.css";
 import { isSignInState, type KioskScreen, type KioskView } from "./screens.ts";
-import { SignInScreen } from "./start-screen.tsx";
+import { SignInScreen } from "./start/start-screen.tsx";
 
 /** Preloaded right after the first view, so that it is ready before anyone presents a card. */
 const SessionScreen = lazyComponent(() => import("./session-screen.tsx").then((file) => file.default), {
@@ -12,8 +12,10 @@ const Countdown = lazyComponent(() => import("./countdown.tsx").then((file) => f
   early: true,
 });
 const CopyingScreen = lazyComponent(() => import("./photocopy.tsx").then((file) => file.CopyingScreen));
-const CardPaymentScreen = lazyComponent(() => import("./paying.tsx").then((file) => file.CardPaymentScreen));
-const ReceiptScreen = lazyComponent(() => import("./receipt.tsx").then((file) => file.ReceiptScreen));
+const CardPaymentScreen = lazyComponent(() =>
+  import("./money/paying.tsx").then((file) => file.CardPaymentScreen),
+);
+const ReceiptScreen = lazyComponent(() => import("./money/receipt.tsx").then((file) => file.ReceiptScreen));
 
 interface ScreenProps {
   readonly screen: KioskScreen;

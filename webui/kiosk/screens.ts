@@ -1,5 +1,5 @@
 // Types of the terminal's screens and their parts.
-import type { KioskScreen, KioskTouch, KioskView } from "../../daemon/features/terminals/routes/kiosk.ts";
+import type { KioskScreen, KioskTouch, KioskView } from "#features/terminals/routes/kiosk.ts";
 
 export type { KioskScreen, KioskTouch, KioskView };
 export type ScreenOf<S extends KioskScreen["state"]> = Extract<KioskScreen, { readonly state: S }>;

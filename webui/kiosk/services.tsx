@@ -1,22 +1,22 @@
 // What the list offers besides printing: photocopies, scans, reprints and more credit. Each opens in the list's place.
 import { IconCoins, IconCopy, IconRepeat, IconScan } from "@tabler/icons-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
-import { colorSentence, noCopiesSentence } from "../../daemon/words/photocopy-sentences.ts";
-import { whereToPaySentence } from "../../daemon/words/release-steps.ts";
-import { lazyComponent } from "../shared/lazy-component.tsx";
-import { useApi } from "../shared/queries.ts";
-import phone from "./code.module.css";
-import { usePress } from "./keys.ts";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
+import { useApi } from "#shared/queries.ts";
+import { colorSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
+import { whereToPaySentence } from "#words/printing/release-steps.ts";
+import phone from "./input/code.module.css";
+import { usePress } from "./input/keys.ts";
+import { PrinterPicture } from "./jobs/printer-choice.tsx";
 import css from "./kiosk.module.css";
-import { PrinterPicture } from "./printer-choice.tsx";
 import { type KioskView, type ScreenOf, type SessionState, showsCopier } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Tile, Tiles, TitleBar } from "./tiles.tsx";
-import { type Wording, useWording } from "./wording.ts";
+import { useWording, type Wording } from "./wording.ts";
 
 const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
 const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.CutUploadPanel));
-const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
+const QrCode = lazyComponent(() => import("#shared/qr-code.tsx").then((file) => file.default), {
   coming: <svg className={phone.code} aria-hidden />,
 });
 

@@ -1,23 +1,23 @@
 // Maps each state of a user's session to its screen. A new state fails to compile until it has a screen.
 import { type ReactElement, useState } from "react";
-import { PayerScreen } from "./payer.tsx";
-import { lazyComponent } from "../shared/lazy-component.tsx";
-import { DeletionScreen, PriceChangedScreen } from "./confirmations.tsx";
-import { CardSaleScreen } from "./card-sale.tsx";
-import { OptionsScreen } from "./choices.tsx";
-import { JobScreen, NumberEntryScreen } from "./job.tsx";
-import { EmptyList, JobListScreen } from "./list.tsx";
+import { lazyComponent } from "#shared/layout/lazy-component.tsx";
+import { SessionKeys } from "./input/session-keys.tsx";
+import { OptionsScreen } from "./jobs/choices.tsx";
+import { DeletionScreen, PriceChangedScreen } from "./jobs/confirmations.tsx";
+import { JobScreen, NumberEntryScreen } from "./jobs/job.tsx";
+import { EmptyList, JobListScreen } from "./jobs/list.tsx";
+import { PayerScreen } from "./jobs/payer.tsx";
+import { PrinterChoice } from "./jobs/printer-choice.tsx";
+import { PrintingScreen, RestScreen, StoppedScreen } from "./jobs/printing.tsx";
+import { QuestionScreen } from "./jobs/question.tsx";
+import { ResultScreen } from "./jobs/result.tsx";
+import { CardSaleScreen } from "./money/card-sale.tsx";
+import { CardPaymentScreen, ChangeScreen } from "./money/paying.tsx";
 import { MessageScreen, NoticeScreen, OpeningScreen } from "./notice.tsx";
-import { CardPaymentScreen, ChangeScreen } from "./paying.tsx";
-import { PrinterChoice } from "./printer-choice.tsx";
-import { PrintingScreen, RestScreen, StoppedScreen } from "./printing.tsx";
-import { QuestionScreen } from "./question.tsx";
-import { ResultScreen } from "./result.tsx";
 import type { KioskView, Remedy, SessionState } from "./screens.ts";
 import { useServices } from "./services.tsx";
-import { SessionKeys } from "./session-keys.tsx";
 
-const SecretScreen = lazyComponent(() => import("./unlock-document.tsx").then((file) => file.default));
+const SecretScreen = lazyComponent(() => import("./jobs/unlock-document.tsx").then((file) => file.default));
 
 interface SessionScreenProps {
   readonly screen: SessionState;

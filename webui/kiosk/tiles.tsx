@@ -1,8 +1,8 @@
 // The tiles that fill a screen's body. Those for which it has no room go on further pages.
-import { IconCheck, IconChevronDown, IconChevronLeft, IconChevronUp, type Icon } from "@tabler/icons-react";
+import { type Icon, IconCheck, IconChevronDown, IconChevronLeft, IconChevronUp } from "@tabler/icons-react";
 import { Children, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { Heading, KeyBadge, TouchButton } from "./controls.tsx";
-import { HasKeypadContext, usePress } from "./keys.ts";
+import { HasKeypadContext, usePress } from "./input/keys.ts";
 import type { KioskTouch } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { useWording } from "./wording.ts";

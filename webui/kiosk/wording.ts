@@ -1,7 +1,7 @@
 // Text helpers shared by all kiosk screens. They use the same translations as the text-only terminals.
 import { useMemo } from "react";
-import { reasonSentence } from "../../daemon/words/reasons.ts";
-import { useWords, type Words } from "../shared/words.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { reasonSentence } from "#words/reasons.ts";
 
 export interface Wording extends Words {
   readonly title: (title: string) => string;

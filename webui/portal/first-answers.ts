@@ -1,10 +1,10 @@
 // Asks for all that the portal's first screen shows before drawing it, so that a phone draws it only once.
 import type { QueryClient } from "@tanstack/react-query";
-import { apiQuery } from "../shared/queries.ts";
-import { sessionQuery } from "../shared/session.tsx";
-import { jobsPerPage } from "./job-pages.tsx";
+import { apiQuery } from "#shared/queries.ts";
+import { sessionQuery } from "#shared/sign-in/session.tsx";
+import { jobsPerPage } from "./jobs/job-pages.tsx";
+import { selectProposedPrinter } from "./jobs/printer-choice.tsx";
 import { meQuery } from "./me-query.ts";
-import { selectProposedPrinter } from "./printer-choice.tsx";
 
 export async function prefetchPortal(client: QueryClient): Promise<void> {
   const session = await client.fetchQuery(sessionQuery);

@@ -1,5 +1,5 @@
 // Maps each portal tab to its section of the manual.
-import type { HelpAddress } from "../help/chapters.ts";
+import type { HelpAddress } from "#help/chapters.ts";
 
 export const helpByTab = {
   "/my/account": "portal#account",

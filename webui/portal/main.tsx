@@ -1,32 +1,36 @@
 // Entry point of the user portal. Four of its pages need no session: adding a printer, trusting the box's
 // certificate, guest printing, and the link of a slip.
 
-import { findCopierTicket } from "./copier-ticket.ts";
-import { lazySection } from "../shared/lazy-section.tsx";
-import { renderApp } from "../shared/root.tsx";
-import { relayServiceProof } from "../shared/service-proof.ts";
-import { SignedIn } from "../shared/session.tsx";
-import "../shared/thumbs.css";
-import { Portal } from "./portal.tsx";
+import "#shared/layout/root.tsx"; // First, because styles apply in the order of their imports.
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { renderApp } from "#shared/layout/root.tsx";
+import { relayServiceProof } from "#shared/sign-in/service-proof.ts";
+import { SignedIn } from "#shared/sign-in/session.tsx";
+import { findCopierTicket } from "./account/copier-ticket.ts";
+import "#shared/layout/thumbs.css";
 import { prefetchPortal } from "./first-answers.ts";
+import { Portal } from "./portal.tsx";
 
-const VisitPage = lazySection(() => import("./visit.tsx").then((file) => file.VisitPage), 640);
+const VisitPage = lazySection(() => import("./visit/visit.tsx").then((file) => file.VisitPage), 640);
 const VisitStartPage = lazySection(
-  () => import("./visit-start.tsx").then((file) => file.VisitStartPage),
+  () => import("./visit/visit-start.tsx").then((file) => file.VisitStartPage),
   640,
 );
 const VisitCopierPage = lazySection(
-  () => import("./visit-copier.tsx").then((file) => file.VisitCopierPage),
+  () => import("./visit/visit-copier.tsx").then((file) => file.VisitCopierPage),
   640,
 );
 const VisitReceiptPage = lazySection(
-  () => import("./visit-receipt.tsx").then((file) => file.VisitReceiptPage),
+  () => import("./visit/visit-receipt.tsx").then((file) => file.VisitReceiptPage),
   640,
 );
-const VisitLinkPage = lazySection(() => import("./visit-link.tsx").then((file) => file.VisitLinkPage), 640);
-const TrustPage = lazySection(() => import("./trust.tsx").then((file) => file.TrustPage), 640);
+const VisitLinkPage = lazySection(
+  () => import("./visit/visit-link.tsx").then((file) => file.VisitLinkPage),
+  640,
+);
+const TrustPage = lazySection(() => import("./devices/trust.tsx").then((file) => file.TrustPage), 640);
 const AddPrinterPage = lazySection(
-  () => import("./add-printer.tsx").then((file) => file.AddPrinterPage),
+  () => import("./devices/add-printer.tsx").then((file) => file.AddPrinterPage),
   640,
 );
 

@@ -2,11 +2,11 @@
 // confirmed.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconInfoCircle } from "@tabler/icons-react";
-import { useApiAction } from "../shared/actions.ts";
-import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
-import { useWords } from "../shared/words.tsx";
-import { AddCreditLink } from "./to-add-credit.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { AddCreditLink } from "./credit/to-add-credit.tsx";
 
 /** Returns the user's notifications, newest first. */
 export const useMessages = () => {

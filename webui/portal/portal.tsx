@@ -5,30 +5,33 @@ import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
-import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { EstablishmentMark } from "../shared/establishment-mark.tsx";
-import { HelpButton } from "../shared/help.tsx";
-import { lazySection } from "../shared/lazy-section.tsx";
-import { smallWindowPath } from "../shared/live.ts";
-import { useSession } from "../shared/session.tsx";
-import { PageSpinner } from "../shared/states.tsx";
-import { ToastProvider } from "../shared/toast.tsx";
-import { useWords } from "../shared/words.tsx";
+import type { MeView } from "#features/people/routes/me.ts";
+import { HelpButton } from "#shared/help.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { PageSpinner } from "#shared/layout/states.tsx";
+import { ToastProvider } from "#shared/layout/toast.tsx";
+import { smallWindowPath } from "#shared/live.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { describeWhatPays } from "./credit/what-pays.tsx";
+import { ShortAddress } from "./devices/short-address.tsx";
 import { helpByTab } from "./help.ts";
+import { WaitingJobs } from "./jobs/waiting-jobs.tsx";
+import { meQuery } from "./me-query.ts";
 import { Messages, useMessages } from "./messages.tsx";
 import classes from "./portal.module.css";
-import { ShortAddress } from "./short-address.tsx";
-import { WaitingJobs } from "./waiting-jobs.tsx";
-import { describeWhatPays } from "./what-pays.tsx";
-import { meQuery } from "./me-query.ts";
 
-const MyAccountPage = lazySection(() => import("./account.tsx").then((file) => file.MyAccountPage));
-const ApprovalsPage = lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsPage));
-const HistoryPage = lazySection(() => import("./history.tsx").then((file) => file.HistoryPage));
-const MyDevicePage = lazySection(() => import("./devices.tsx").then((file) => file.MyDevicePage));
-const MyPrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.MyPrintersPage));
-const ReceiptPage = lazySection(() => import("./receipt.tsx").then((file) => file.ReceiptPage));
-const SmallWindow = lazySection(() => import("./small-window.tsx").then((file) => file.SmallWindow), 260);
+const MyAccountPage = lazySection(() => import("./account/account.tsx").then((file) => file.MyAccountPage));
+const ApprovalsPage = lazySection(() => import("./jobs/approvals.tsx").then((file) => file.ApprovalsPage));
+const HistoryPage = lazySection(() => import("./credit/history.tsx").then((file) => file.HistoryPage));
+const MyDevicePage = lazySection(() => import("./devices/devices.tsx").then((file) => file.MyDevicePage));
+const MyPrintersPage = lazySection(() => import("./jobs/printers.tsx").then((file) => file.MyPrintersPage));
+const ReceiptPage = lazySection(() => import("./credit/receipt.tsx").then((file) => file.ReceiptPage));
+const SmallWindow = lazySection(
+  () => import("./jobs/small-window.tsx").then((file) => file.SmallWindow),
+  260,
+);
 
 const tabs = [
   { at: "/", key: "portal.to-print", Icon: IconStack2 },

@@ -1,14 +1,14 @@
 // A waiting job that its owner can delete or disown, and restore with one tap. The box acts after ten seconds.
 import { Button, Card, Group, Text } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { useAction, useApiAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
-import { isolateName } from "../shared/names.ts";
-import { ProblemNotice } from "../shared/states.tsx";
-import { undoWithinS } from "../shared/toast.tsx";
-import { useWords } from "../shared/words.tsx";
-import { useDeclinedJobs } from "./unclaimed-jobs.tsx";
-import { JobCard, type JobCardProps } from "./waiting-job-card.tsx";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { undoWithinS } from "#shared/layout/toast.tsx";
+import { isolateName } from "#shared/names.ts";
+import { useDeclinedJobs } from "./jobs/unclaimed-jobs.tsx";
+import { JobCard, type JobCardProps } from "./jobs/waiting-job-card.tsx";
 
 /** Returns a mutation that deletes the user's jobs one by one, each with time for an undo. */
 export const useDeleteJobs = () =>

@@ -1,17 +1,17 @@
 // What the user wants done with their scans: text recognition, blank and turned pages, and a cloud folder.
 import { Group, SegmentedControl, Text, Title } from "@mantine/core";
 import { useState } from "react";
-import { useApiAction } from "../shared/actions.ts";
-import type { Answer } from "../shared/api.ts";
-import { ActionButton } from "../shared/buttons.tsx";
-import { CheckboxField } from "../shared/choices.tsx";
-import { useFields } from "../shared/fields.ts";
-import { Form, FormFoot, PasswordField, TextField } from "../shared/form.tsx";
-import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
-import { useWords } from "../shared/words.tsx";
-import { CloudSignIn } from "./cloud-files.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "./collapsible-section.tsx";
+import { CloudSignIn } from "./upload/cloud-files.tsx";
 
 type Preferences = Answer<"GET /api/v1/me/scanning">;
 type Choice = "searchable" | "dropsBlankPages" | "turnsPages" | "prefersCloud";

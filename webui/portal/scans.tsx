@@ -2,16 +2,16 @@
 import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconCloud, IconFolder, IconMail, IconScan, IconSend } from "@tabler/icons-react";
 import { useState } from "react";
-import type { ScanView } from "../../daemon/features/scans/routes.ts";
-import { formatBytes } from "../../daemon/words/format.ts";
-import { useApiAction } from "../shared/actions.ts";
-import { type Answer, apiUrl, callApi } from "../shared/api.ts";
-import { ActionButton, DownloadLink } from "../shared/buttons.tsx";
-import { Form, SubmitButton, TextField } from "../shared/form.tsx";
-import { useApi } from "../shared/queries.ts";
-import { RecognitionNote } from "../shared/recognition-note.tsx";
-import { Hint, ProblemNotice, StatusBadge } from "../shared/states.tsx";
-import { useWords } from "../shared/words.tsx";
+import type { ScanView } from "#features/scans/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { type Answer, apiUrl, callApi } from "#shared/api.ts";
+import { ActionButton, DownloadLink } from "#shared/buttons.tsx";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RecognitionNote } from "#shared/recognition-note.tsx";
+import { formatBytes } from "#words/format.ts";
 
 /** Polling interval, because the box sends live events for jobs but not for scans. */
 const refreshMs = 10_000;

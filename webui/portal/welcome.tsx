@@ -1,12 +1,12 @@
 // The page behind the QR code of a slip, or the link of a mail. It signs in only after a press, because mail
 // filters and camera apps open links by themselves.
 import { Anchor, Button, Stack, Text, Title } from "@mantine/core";
-import { useAction } from "../shared/actions.ts";
-import { callApi, Problem } from "../shared/api.ts";
-import { EntryCard } from "../shared/entry-card.tsx";
-import { CodeStep } from "../shared/sign-in-steps.tsx";
-import { ProblemNotice } from "../shared/states.tsx";
-import { useWords } from "../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { callApi, Problem } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { EntryCard } from "#shared/sign-in/entry-card.tsx";
+import { CodeStep } from "#shared/sign-in/sign-in-steps.tsx";
 
 const signIn = (secondFactor: object) =>
   callApi("POST /api/v1/session/link", { body: { link: location.hash.slice(1), ...secondFactor } });

@@ -1,7 +1,7 @@
 // Sends what a user asks for to the box, reports it, and refetches what it may have changed.
 import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
 import { createContext, useContext, useRef } from "react";
-import type { RouteName } from "../../daemon/contract.ts";
+import type { RouteName } from "#contract.ts";
 import {
   type Answer,
   type ApiInput,

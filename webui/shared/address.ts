@@ -1,6 +1,6 @@
 // Keeps a page's filters in its address, so that a shared link shows the same.
 import { useSearchParams } from "wouter";
-import type { Bound } from "./form.tsx";
+import type { Bound } from "./forms/form.tsx";
 
 type Change = Readonly<Record<string, string | null | undefined>>;
 

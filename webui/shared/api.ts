@@ -1,9 +1,9 @@
 // Typed client for the box's API. It uses only the contract's types, so a wrong route, body or response fails
 // to compile.
-import type { Contract, RouteName } from "../../daemon/contract.ts";
-import type { ClientAnswer, ClientInput } from "../../daemon/http/route.ts";
+import type { Contract, RouteName } from "#contract.ts";
+import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import { withProof } from "./reauthentication.ts";
+import { withProof } from "./sign-in/reauthentication.ts";
 
 /** An error response from the box (RFC 9457), with a message meant for users. */
 export class Problem extends Error {

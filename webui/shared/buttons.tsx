@@ -1,7 +1,7 @@
 // Buttons that recur on many pages.
 import { Button, type ButtonProps, Group } from "@mantine/core";
 import { IconDownload, IconPlus } from "@tabler/icons-react";
-import { ProblemNotice } from "./states.tsx";
+import { ProblemNotice } from "./layout/states.tsx";
 
 interface ActionButtonProps extends ButtonProps {
   readonly action: { readonly mutate: () => void; readonly isPending: boolean };

@@ -1,8 +1,8 @@
 // Banner shown on every page while the box is cut off or shut out from its cluster. It says what still works.
 import { IconPlugConnectedX } from "@tabler/icons-react";
 import classes from "./cut-off-notice.module.css";
+import { useWords } from "./languages/words.tsx";
 import { useApi } from "./queries.ts";
-import { useWords } from "./words.tsx";
 
 export function CutOffNotice() {
   const { say, moment } = useWords();

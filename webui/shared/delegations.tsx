@@ -1,13 +1,13 @@
 // A user's delegations: who may print their jobs, whose jobs they may print, and a form that adds one.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { DelegationsView } from "../../daemon/features/jobs/routes/delegations.ts";
-import { formatDay } from "../../daemon/words/format.ts";
+import type { DelegationsView } from "#features/jobs/routes/delegations.ts";
+import { formatDay } from "#words/format.ts";
 import { useAction } from "./actions.ts";
-import { Form, SubmitButton, TextField } from "./form.tsx";
+import { Form, SubmitButton, TextField } from "./forms/form.tsx";
+import { useWords, useZone } from "./languages/words.tsx";
+import { Hint, ProblemNotice } from "./layout/states.tsx";
 import { maxLengthOf } from "./limits.ts";
-import { Hint, ProblemNotice } from "./states.tsx";
-import { useWords, useZone } from "./words.tsx";
 
 interface Props {
   readonly delegations: DelegationsView | undefined;

@@ -1,8 +1,9 @@
 // Makes the browser download a CSV text or a blob as a file.
 export const downloadCsv = (name: string, text: string): void =>
   downloadBlob(name, new Blob([text], { type: "text/csv;charset=utf-8" }));
+
 import { apiHeaders, readApiResponse, UnreachableError } from "./api.ts";
-import { withProof } from "./reauthentication.ts";
+import { withProof } from "./sign-in/reauthentication.ts";
 
 /** Makes the browser download `content` under a file name. */
 export function downloadBlob(name: string, content: Blob): void {

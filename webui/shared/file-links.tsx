@@ -4,7 +4,7 @@ import type { MouseEvent } from "react";
 import { useAction } from "./actions.ts";
 import { DownloadLink } from "./buttons.tsx";
 import { downloadBlob, fetchFile } from "./download.ts";
-import { ProblemNotice } from "./states.tsx";
+import { ProblemNotice } from "./layout/states.tsx";
 
 /** `linkTo` gives the properties of such a link. If the box asks for a proof first, the user is asked for it. */
 export function useFileLinks() {

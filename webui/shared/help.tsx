@@ -1,10 +1,10 @@
 // Links from a page to its section of the manual. They open in another tab, so that typed input is not lost.
 import { Anchor } from "@mantine/core";
 import { IconHelp } from "@tabler/icons-react";
-import type { HelpAddress } from "../help/chapters.ts";
+import type { HelpAddress } from "#help/chapters.ts";
+import { toFullLanguage } from "#words/index.ts";
 import classes from "./help.module.css";
-import { useWords } from "./words.tsx";
-import { toFullLanguage } from "../../daemon/words/index.ts";
+import { useWords } from "./languages/words.tsx";
 
 /** Name of the browser tab that all help links reuse. */
 export const helpTab = "quoin-help";

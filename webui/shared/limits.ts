@@ -1,6 +1,6 @@
 // The limits that a route's schema sets for a field. Write both arguments as literals: the build then fails
 // if the schema has no such limit.
-import type { RouteName } from "../../daemon/contract.ts";
+import type { RouteName } from "#contract.ts";
 import { type FieldLimits, routeTable } from "./route-table.ts";
 
 const lookUp =

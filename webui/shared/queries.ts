@@ -8,8 +8,8 @@ import {
   type UseQueryResult,
   useQuery,
 } from "@tanstack/react-query";
-import type { RouteName } from "../../daemon/contract.ts";
-import type { Subject } from "../../daemon/http/schemas/subjects.ts";
+import type { RouteName } from "#contract.ts";
+import type { Subject } from "#http/schemas/subjects.ts";
 import { type Answer, type ApiInput, type OptionalIfEmpty, type RequestParts, sendRequest } from "./api.ts";
 import { routeTable } from "./route-table.ts";
 

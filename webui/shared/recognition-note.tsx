@@ -1,7 +1,7 @@
 // Says what text recognition made of a scan, or why the scan stays as it came.
-import type { ScanView } from "../../daemon/features/scans/routes.ts";
-import { Hint } from "./states.tsx";
-import { useWords } from "./words.tsx";
+import type { ScanView } from "#features/scans/routes.ts";
+import { useWords } from "./languages/words.tsx";
+import { Hint } from "./layout/states.tsx";
 
 export function RecognitionNote({ scan: { recognition, textLayer } }: { readonly scan: ScanView }) {
   const { say } = useWords();

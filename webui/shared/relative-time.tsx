@@ -1,9 +1,9 @@
 // Shows a time in relative form, such as "3 min ago", on one line. Its tooltip gives the exact time.
 import { Text } from "@mantine/core";
 import { useSyncExternalStore } from "react";
-import { formatRecent } from "../../daemon/words/recent.ts";
+import { formatRecent } from "#words/recent.ts";
+import { useWords, useZone } from "./languages/words.tsx";
 import { minuteMs } from "./time-units.ts";
-import { useWords, useZone } from "./words.tsx";
 
 export function RelativeTime({ at }: { readonly at: number }) {
   const { date, language } = useWords();

@@ -1,5 +1,5 @@
 // What a page knows of the routes that it names. The build fills the table (`webui/route-facts.ts`).
-import type { Route } from "../../daemon/http/route.ts";
+import type { Route } from "#http/route.ts";
 
 export type FieldLimits = Readonly<
   Partial<Record<"minLength" | "maxLength" | "maximum" | "maxItems", number>>

@@ -1,6 +1,6 @@
 // Uploads a file with XMLHttpRequest, because fetch does not report upload progress.
 import { apiHeaders, Problem, UnreachableError } from "./api.ts";
-import { withProof } from "./reauthentication.ts";
+import { withProof } from "./sign-in/reauthentication.ts";
 
 /**
  * Uploads a file, calling `onProgress` with whole percents. Throws {@link Problem} if the box refuses, and

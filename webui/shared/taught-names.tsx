@@ -1,9 +1,9 @@
 // The user names that a person's claims have taught, each with a button that forgets it.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import type { TaughtNamesView } from "../../daemon/features/jobs/routes/senders.ts";
+import type { TaughtNamesView } from "#features/jobs/routes/senders.ts";
 import { useAction } from "./actions.ts";
-import { Hint, ProblemNotice } from "./states.tsx";
-import { useWords } from "./words.tsx";
+import { useWords } from "./languages/words.tsx";
+import { Hint, ProblemNotice } from "./layout/states.tsx";
 
 interface Props extends TaughtNamesView {
   /** Absent for somebody who may only look. */

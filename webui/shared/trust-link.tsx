@@ -1,8 +1,8 @@
 // Link to the certificate instructions for users whose browser showed a warning. It appears only if the box's
 // certificate is self-issued.
 import { Anchor, Center } from "@mantine/core";
+import { useWords } from "./languages/words.tsx";
 import { useApi } from "./queries.ts";
-import { useWords } from "./words.tsx";
 
 export function TrustLink() {
   const { say } = useWords();

@@ -3,8 +3,8 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
-import { defined } from "../../domain/defined.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
+import { defined } from "#domain/defined.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
 import { renderCheckoutPage } from "./checkout-page.ts";
 
 /**

@@ -3,7 +3,7 @@
 // docs.stripe.com/currencies. Its objects are in stripe-objects.ts.
 import { createHmac } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { systemClock } from "../../runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   type ProviderPayment,
   type ProviderResponse,

@@ -1,9 +1,9 @@
 // Who can act as whom. Somebody who sets a user's password, second factor or role may well be the person who
 // then signs in as that user, so for a week the two do not count as different people in approvals.
 import type { UserId } from "../ids.ts";
-import { isSubScope } from "./role-permissions.ts";
-import { weekMs } from "../time-units.ts";
 import { isUserActive, type Role, type User } from "../people/user.ts";
+import { weekMs } from "../time-units.ts";
+import { isSubScope } from "./role-permissions.ts";
 
 /** For each user, when they last did something that is held against them for a week, in ms since 1970. */
 export type RecentActs = Readonly<Record<string, number>>;

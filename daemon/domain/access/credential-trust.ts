@@ -2,8 +2,8 @@
 // Each credential therefore records the rights of whoever set it, and opens only powers that they had or could
 // have given.
 import type { UnitKind } from "../people/organisational-unit.ts";
-import { isSubScope } from "./role-permissions.ts";
 import type { RoleScope, SetterRights, User, UserCredentialKind } from "../people/user.ts";
+import { isSubScope } from "./role-permissions.ts";
 
 /** Says whether a credential that was set with these rights opens a certain power. */
 export type Power = (rights: SetterRights) => boolean;

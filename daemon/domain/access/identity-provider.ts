@@ -17,7 +17,7 @@ export interface IdentityProvider {
   readonly address: string;
   /** OpenID Connect: the client id. */
   readonly client?: string;
-  /** OpenID Connect: the client secret, encrypted, or its placeholder (`daemon/state/voter-secrets.ts`). */
+  /** OpenID Connect: the client secret, encrypted, or its placeholder (`daemon/state/access/voter-secrets.ts`). */
   readonly secret?: string;
   /** SAML: the provider's entity id. If absent, any issuer that signs with the certificate is accepted. */
   readonly issuer?: string;

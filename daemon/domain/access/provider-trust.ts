@@ -1,7 +1,8 @@
 // Decides whom a sign-in service may sign in.
+
+import type { User } from "../people/user.ts";
 import { opens, rolesOf } from "./credential-trust.ts";
 import type { IdentityProvider } from "./identity-provider.ts";
-import type { User } from "../people/user.ts";
 
 /**
  * Whether a service may sign this user in. One who has a role needs a service that is trusted for operators,

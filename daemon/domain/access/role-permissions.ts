@@ -1,7 +1,7 @@
 // Permissions: which roles have them, and which users they apply to.
 import { defined } from "../defined.ts";
-import type { KeyScope } from "./api-key.ts";
 import { isAdministrator, type Role, type RoleScope, type User } from "../people/user.ts";
+import type { KeyScope } from "./api-key.ts";
 
 /** Permission → roles that have it. Administrators have all. */
 const rolesByPermission = {

@@ -1,12 +1,13 @@
 // The safeguards of a request: which effects need a recently typed password, and which need a second
 // administrator.
+
+import { defined } from "../defined.ts";
 import type { SourceName, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import { type Refusal, refuse } from "../refusal.ts";
-import { defined } from "../defined.ts";
 import { sumAll } from "../sum.ts";
 
-/** The largest amount that a browser may move without a fresh proof, in ten-thousandths of the currency. */
+/** The largest amount that a browser may move without re-authentication, in ten-thousandths of the currency. */
 export const maxWithoutProof = 50 * 10_000;
 
 /** The limits within which the commands of one request must stay. */

@@ -1,11 +1,11 @@
 // Browser sessions, and how long they last.
 import type { BoxId, ProviderName, UserId } from "../ids.ts";
-import { hourMs } from "../time-units.ts";
-import type { User } from "../people/user.ts";
-import { withRolesOpenedBy } from "./credential-trust.ts";
-import { maySignInAt } from "./provider-trust.ts";
-import type { IdentityProvider } from "./identity-provider.ts";
 import { hasValidSlip, passwordChoiceMs } from "../people/slip.ts";
+import type { User } from "../people/user.ts";
+import { hourMs } from "../time-units.ts";
+import { withRolesOpenedBy } from "./credential-trust.ts";
+import type { IdentityProvider } from "./identity-provider.ts";
+import { maySignInAt } from "./provider-trust.ts";
 
 /** A browser in which a user signed in. */
 export interface BrowserSession {

@@ -1,9 +1,9 @@
-// What wrong tries are counted against, how many of them lock it, and for how long.
+// What failed attempts are counted against, how many of them lock it, and for how long.
 import type { UserId } from "../ids.ts";
 
 /** Failed attempts within a sliding window. Replicated, so that a restart does not reset them. */
 export interface Lock {
-  /** Times of wrong tries, ms since 1970, oldest first; never more than the limit. */
+  /** Times of failed attempts, ms since 1970, oldest first; never more than the limit. */
   readonly tries: readonly number[];
   /** For each try, a short keyed hash of the unknown login or card that was tried, or "". */
   readonly marks?: readonly string[];
@@ -18,7 +18,7 @@ export interface TryLimit {
 
 const quarterHourMs = 15 * 60_000;
 const triesPerAccount: TryLimit = { most: 5, withinMs: quarterHourMs };
-export const triesPerReader: TryLimit = { most: 20, withinMs: quarterHourMs };
+export const attemptsPerReader: TryLimit = { most: 20, withinMs: quarterHourMs };
 const triesPerBox: TryLimit = { most: 100, withinMs: 4 * quarterHourMs };
 /** Leaves room for a class behind one address, which alone cannot reach the limit of the box. */
 const requestsPerAddress: TryLimit = { most: 40, withinMs: quarterHourMs };
@@ -43,13 +43,13 @@ const lockTable = {
   /** Card numbers typed on the user's page, which says whether a number is somebody's. */
   "card-numbers": { prefix: "cards", of: "user", limit: triesPerAccount },
   /** Unknown cards and codes at one terminal, and at all terminals of a box. */
-  reader: { prefix: "place", of: "place", limit: triesPerReader },
+  reader: { prefix: "place", of: "place", limit: attemptsPerReader },
   readers: { prefix: "box", of: "place", limit: triesPerBox },
   /** Codes that name nobody and come over the web: vouchers, card numbers and the set-up code. */
   "web-codes": { prefix: "web", of: "place", limit: triesPerBox },
-  "setup-code": { prefix: "setup", of: "place", limit: triesPerReader },
+  "setup-code": { prefix: "setup", of: "place", limit: attemptsPerReader },
   "recovery-code": { prefix: "recovery", of: "place", limit: triesPerAccount },
-  scanner: { prefix: "scanner", of: "place", limit: triesPerReader },
+  scanner: { prefix: "scanner", of: "place", limit: attemptsPerReader },
   "visits-of-address": { prefix: "visit", of: "place", limit: requestsPerAddress },
   visits: { prefix: "visits", of: "place", limit: requestsPerBox },
   /** Visitors' mails have a count of their own, so that a flood of them shuts out nobody who is on the spot. */
@@ -64,7 +64,7 @@ export const lockKinds = Object.keys(lockTable) as readonly LockKind[];
 /** Says whether locks of this kind are a user's, as opposed to a terminal's, a box's or an address's. */
 export const isUserLock = (kind: LockKind): boolean => lockTable[kind].of === "user";
 
-/** A count of wrong tries: the key of its record, and its limit. */
+/** A count of failed attempts: the key of its record, and its limit. */
 export interface TryCount {
   readonly subject: string;
   readonly limit: TryLimit;
@@ -96,7 +96,7 @@ export const countOfStranger = (bucket: string, mark: string): TryCount => ({
 });
 
 /** The size of a shared record: more than twice its share of the passwords that a box hashes in 15 minutes. */
-const maxSharedTries = 100;
+const maxSharedAttempts = 100;
 
 /** Lists the counts that a user has. */
 export const listUserCounts = (user: UserId): readonly TryCount[] =>
@@ -123,7 +123,7 @@ export function parseLockSubject(subject: string): LockSubject | undefined {
 const isRecent = (at: number, { withinMs }: TryLimit, now: number): boolean => Math.abs(now - at) < withinMs;
 
 /** Returns the times of the tries in a record that belong to a count. A record without marks has only one. */
-export function listTries(
+export function listAttempts(
   lock: Lock | undefined,
   count: Pick<TryCount, "mark" | "marked">,
 ): readonly number[] {
@@ -137,15 +137,15 @@ export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number
   return oldest === undefined ? undefined : oldest + limit.withinMs;
 }
 
-interface WrongTry {
+interface FailedAttempt {
   readonly at: number;
   readonly mark: string;
 }
 
-const listWrongTries = (lock: Lock | undefined): WrongTry[] =>
+const listFailedAttempts = (lock: Lock | undefined): FailedAttempt[] =>
   (lock?.tries ?? []).map((at, i) => ({ at, mark: lock?.marks?.[i] ?? "" }));
 
-function withTries(lock: Lock | undefined, kept: readonly WrongTry[]): Lock {
+function withAttempts(lock: Lock | undefined, kept: readonly FailedAttempt[]): Lock {
   const tries = kept.map(({ at }) => at);
   const { marks: _marks, ...rest } = lock ?? { tries };
   const marks = kept.map((each) => each.mark);
@@ -153,24 +153,24 @@ function withTries(lock: Lock | undefined, kept: readonly WrongTry[]): Lock {
 }
 
 /**
- * Adds a wrong try to a lock, keeping only the tries that count for its limit `now`. `at` is the time of the
+ * Adds a failed attempt to a lock, keeping only the tries that count for its limit `now`. `at` is the time of the
  * try, which is earlier if a box reports it after an outage.
  */
-export function withWrongTry(
+export function withFailedAttempt(
   lock: Lock | undefined,
   limit: TryLimit,
   now: number,
   { mark = "", marked, at = now }: Pick<TryCount, "mark" | "marked"> & { readonly at?: number } = {},
 ): Lock {
-  const recent = listWrongTries(lock).filter((each) => isRecent(each.at, limit, now));
+  const recent = listFailedAttempts(lock).filter((each) => isRecent(each.at, limit, now));
   const isRepeated = marked === "once" && recent.some((each) => each.mark === mark);
   const all = isRepeated || !isRecent(at, limit, now) ? recent : [...recent, { at, mark }];
-  const most = marked === "apart" ? maxSharedTries : limit.most;
-  return withTries(lock, all.sort((a, b) => a.at - b.at).slice(-most));
+  const most = marked === "apart" ? maxSharedAttempts : limit.most;
+  return withAttempts(lock, all.sort((a, b) => a.at - b.at).slice(-most));
 }
 
 /** Returns the lock with only the tries that were made after `at`, or undefined if there are none. */
 export function keepTriesAfter(lock: Lock, at: number): Lock | undefined {
-  const later = listWrongTries(lock).filter((each) => each.at > at);
-  return later.length === 0 ? undefined : withTries(lock, later);
+  const later = listFailedAttempts(lock).filter((each) => each.at > at);
+  return later.length === 0 ? undefined : withAttempts(lock, later);
 }

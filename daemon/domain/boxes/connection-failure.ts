@@ -1,5 +1,5 @@
 // Classifies a failed outgoing connection by who refused it. Every feature uses this one classification, and its
-// sentences in `daemon/words/connection-failure.ts`.
+// sentences in `daemon/words/problems/connection-failure.ts`.
 
 const connectionProblems = [
   "name-unknown", // the name server does not know the host

@@ -1,8 +1,8 @@
 // The plan for a cut: how far each person of a box's site may go beyond what is lent to that box.
 import { defined } from "../defined.ts";
+import type { BoxId } from "../ids.ts";
 import { type Account, availableCredit, fundsOf, type PlanRoom } from "../money/account.ts";
 import { currencyUnit, type Money, money, zero } from "../money/money.ts";
-import type { BoxId } from "../ids.ts";
 import type { Unit } from "../people/organisational-unit.ts";
 import type { User } from "../people/user.ts";
 

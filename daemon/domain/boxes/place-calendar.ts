@@ -11,8 +11,8 @@ import {
   firstDayOfPreviousSpan,
   isDate,
   listStartsAround,
-  periodOn,
   type Period,
+  periodOn,
   yearlyStartsOf,
 } from "../calendar.ts";
 import { type ClosedDays, isClosedOn } from "../closures.ts";

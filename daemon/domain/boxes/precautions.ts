@@ -1,7 +1,7 @@
 // Works out what a cluster lacks to get through the loss of a box or of the network, as it is proposed to its owner.
 import type { Unit } from "../people/organisational-unit.ts";
-import { fitsBox } from "./box-names.ts";
 import type { BoxRecord } from "./box.ts";
+import { fitsBox } from "./box-names.ts";
 
 /** Each can be declined for good, like a first step. */
 export const precautionSteps = ["second-copy", "cut-plan", "three-voters", "recovery-proof"] as const;

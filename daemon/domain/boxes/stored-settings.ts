@@ -9,7 +9,7 @@ export const fileLayerOf = (box: BoxId): SettingsLayer => `${box}/file`;
 export interface StoredSetting {
   /** As a settings file would have it, without any secret. Absent for a setting that was reset. */
   readonly value?: unknown;
-  /** The whole value is sealed, in a record that only voters have. */
+  /** The whole value is encrypted, in a record that only voters have. */
   readonly isSealed?: true;
   readonly revision: number;
   /** ms since 1970, or 0 if unknown. */

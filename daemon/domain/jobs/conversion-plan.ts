@@ -1,6 +1,27 @@
 // Decides whether a document goes to a printer unchanged, converted, or not at all. Pricing, reservation and
 // delivery all use this plan, so that the charge matches the output.
 import { defined } from "../defined.ts";
+import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
+import {
+  type Capabilities,
+  defaultCapabilities,
+  ensuresGray,
+  type Feature,
+  listUnsupportedFeatures,
+  type SheetBack,
+  usualMargin,
+  withKnownColor,
+} from "../printers/printer-capabilities.ts";
+import {
+  chooseDpi,
+  chooseType,
+  fitsPrinter,
+  isColorType,
+  isRaster,
+  prefersUrf,
+  type RasterType,
+  sheetBackFor,
+} from "../printers/raster.ts";
 import {
   bookletOrder,
   copiesOf,
@@ -16,33 +37,19 @@ import {
   sidesOf,
   type Ticket,
 } from "./document.ts";
-import { finishesOf } from "./finishings.ts";
-import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
-import { findPrinterMedia } from "./paper-choice.ts";
-import { dimensionsOf, fitsOn, isSameSize, type PaperSize, paperSizes, sizeOfMedia } from "./paper-size.ts";
+import { finishesOf } from "./options/finishings.ts";
+import { adaptTicketToPrinter, hasColorPages } from "./options/ticket-adaptation.ts";
+import { withCommonestPaper, zoomIntoMargins, zoomToOwnSize } from "./paper/page-fitting.ts";
+import { findPrinterMedia } from "./paper/paper-choice.ts";
 import {
-  type Capabilities,
-  defaultCapabilities,
-  type Feature,
-  listUnsupportedFeatures,
-  type SheetBack,
-  ensuresGray,
-  withKnownColor,
-  usualMargin,
-} from "../printers/printer-capabilities.ts";
-import {
-  chooseDpi,
-  chooseType,
-  fitsPrinter,
-  isColorType,
-  isRaster,
-  prefersUrf,
-  type RasterType,
-  sheetBackFor,
-} from "../printers/raster.ts";
-import { findMaxPageWidth, needsTurning, withPagePapers } from "./roll-pages.ts";
-import { adaptTicketToPrinter, hasColorPages } from "./ticket-adaptation.ts";
-import { zoomIntoMargins, zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
+  dimensionsOf,
+  fitsOn,
+  isSameSize,
+  type PaperSize,
+  paperSizes,
+  sizeOfMedia,
+} from "./paper/paper-size.ts";
+import { findMaxPageWidth, needsTurning, withPagePapers } from "./paper/roll-pages.ts";
 
 /** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
 export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";

@@ -1,7 +1,7 @@
 // Delegations: a user lets another user release their waiting documents, until a date or for good.
 import type { UserId } from "../ids.ts";
-import type { Job } from "./job.ts";
 import { dayMs } from "../time-units.ts";
+import type { Job } from "./job.ts";
 
 export interface Delegation {
   /** Owner of the documents, who pays for them. */

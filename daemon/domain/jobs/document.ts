@@ -2,9 +2,15 @@
 // (impressions) and sheets that result.
 import { assert } from "../bug.ts";
 import type { DriverSettings } from "./driver-file.ts";
-import { type OddSizeFacts, oddSizeOf } from "./odd-sizes.ts";
-import { type PageSize, pageSizeOfMedia, paperSizes, type SizeClass, toMillimetres } from "./paper-size.ts";
-import type { PrintOptions } from "./print-options.ts";
+import type { PrintOptions } from "./options/print-options.ts";
+import { type OddSizeFacts, oddSizeOf } from "./paper/odd-sizes.ts";
+import {
+  type PageSize,
+  pageSizeOfMedia,
+  paperSizes,
+  type SizeClass,
+  toMillimetres,
+} from "./paper/paper-size.ts";
 
 /**
  * Word processor, spreadsheet and presentation formats. application/msword stands for all three in the older
@@ -69,7 +75,7 @@ export const passThroughFormats: readonly DocumentFormat[] = [
   "application/vnd.hp-PCLXL",
 ];
 
-export type { SizeClass } from "./paper-size.ts";
+export type { SizeClass } from "./paper/paper-size.ts";
 
 export interface Page extends PageSize {
   readonly color: boolean;

@@ -1,5 +1,5 @@
 // Commands and choices that a printer driver wrote into a file besides its pages.
-import type { Finish } from "./finishings.ts";
+import type { Finish } from "./options/finishings.ts";
 
 /**
  * Options that only the driver's own printer model can carry out. They are lost if the box converts the file.

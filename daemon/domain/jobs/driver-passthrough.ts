@@ -3,6 +3,12 @@
 // page count cannot be trusted. For example, a PostScript file can render one page when the box counts it,
 // and 500 on the printer.
 import { defined } from "../defined.ts";
+import { type Capabilities, defaultCapabilities, mayPrintColor } from "../printers/printer-capabilities.ts";
+import { isSameModel, type Printer, type Queue } from "../printers/printing.ts";
+import { defaultTicket } from "../printers/queue-defaults.ts";
+import { driverLanguages, type QueueDriver } from "../printers/queue-driver.ts";
+import { isRefusal, type Refusal } from "../refusal.ts";
+import type { Quote } from "./charges/price.ts";
 import {
   type DocumentFormat,
   impressionsInCopy,
@@ -15,14 +21,8 @@ import {
   xpsFormat,
 } from "./document.ts";
 import type { DriverOption } from "./driver-file.ts";
-import { finishesOf, withFinishes } from "./finishings.ts";
-import type { Quote } from "./price.ts";
-import { isSameModel, type Printer, type Queue } from "../printers/printing.ts";
-import { defaultTicket } from "../printers/queue-defaults.ts";
-import { driverLanguages, type QueueDriver } from "../printers/queue-driver.ts";
-import { isRefusal, type Refusal } from "../refusal.ts";
-import { type OmittedOption, hasColorPages } from "./ticket-adaptation.ts";
-import { type Capabilities, defaultCapabilities, mayPrintColor } from "../printers/printer-capabilities.ts";
+import { finishesOf, withFinishes } from "./options/finishings.ts";
+import { hasColorPages, type OmittedOption } from "./options/ticket-adaptation.ts";
 
 /** How to send a client's file to the printer as its driver wrote it, without converting it. */
 export interface OriginalPlan {

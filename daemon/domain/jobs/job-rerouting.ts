@@ -1,9 +1,9 @@
 // Decides which jobs wait for a printer, and which of them may go to another one without their owner.
 import type { PrinterName } from "../ids.ts";
-import { isHeld, isLabelledConfidential, type Job, lockOf } from "./job.ts";
-import type { Quote } from "./price.ts";
 import type { Queue } from "../printers/printing.ts";
-import { encodeSizeChanges } from "./size-change.ts";
+import type { Quote } from "./charges/price.ts";
+import { isHeld, isLabelledConfidential, type Job, lockOf } from "./job.ts";
+import { encodeSizeChanges } from "./paper/size-change.ts";
 
 /** Why a job is not rerouted, although its owner might be allowed to print it at the other printer. */
 export type ReroutingObstacle =

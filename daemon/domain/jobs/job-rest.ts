@@ -1,8 +1,13 @@
 // Decides whether a stopped print leaves a rest to finish at another printer, and where that rest begins.
-import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
+
 import { defined } from "../defined.ts";
+import type { Capabilities } from "../printers/printer-capabilities.ts";
+import { badInput, type Refusal, refuse } from "../refusal.ts";
+import type { Evidence, Verdict } from "./charges/page-count-evidence.ts";
+import type { Reservation, Resumable } from "./charges/reservation.ts";
 import { type DocumentFormat, passThroughFormats, type ResumePoint, type Ticket } from "./document.ts";
 import type { Job } from "./job.ts";
+import { hasBlankBacks, toBilledFacts } from "./options/blank-backs.ts";
 import {
   countSheetsOut,
   countTimesOut,
@@ -11,12 +16,8 @@ import {
   isBoundSet,
   outputOrderOf,
   toWholeSheets,
-} from "./output-order.ts";
-import type { Evidence, Verdict } from "./page-count-evidence.ts";
-import { isLarge } from "./paper-size.ts";
-import type { Capabilities } from "../printers/printer-capabilities.ts";
-import { badInput, type Refusal, refuse } from "../refusal.ts";
-import type { Reservation, Resumable } from "./reservation.ts";
+} from "./options/output-order.ts";
+import { isLarge } from "./paper/paper-size.ts";
 
 /** Where a print stopped. */
 export interface Interruption {

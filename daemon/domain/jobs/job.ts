@@ -1,17 +1,17 @@
 // A job, from acceptance to its end. States are IPP's, verbatim (RFC 8011 §5.3.7).
 
-import { isSameComputer } from "../access/network-address.ts";
 import type { Actor } from "../access/actor.ts";
+import { isSameComputer } from "../access/network-address.ts";
 import { defined } from "../defined.ts";
-import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
-import type { HoldPeriod } from "./hold-until.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "../ids.ts";
-import type { JobFieldValues } from "./job-field.ts";
 import type { PrintApproval } from "../limits/print-approval.ts";
 import type { Purse } from "../limits/purse.ts";
 import type { Refusal, RefusalCode } from "../refusal.ts";
-import type { Watermark } from "./watermark.ts";
+import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
+import type { HoldPeriod } from "./hold-until.ts";
+import type { JobFieldValues } from "./job-field.ts";
 import type { SenderStep } from "./sender-steps.ts";
+import type { Watermark } from "./watermark.ts";
 
 export type JobState =
   | "pending"
@@ -169,7 +169,7 @@ export interface Job {
   readonly turnedAway?: PrinterName;
   /** Activity that its owner chose, or the account or project named by the client (`job-account-id`). */
   readonly activity?: string;
-  /** Who was chosen to pay. If absent, the preset purse pays (`daemon/state/purse-choice.ts`). */
+  /** Who was chosen to pay. If absent, the preset purse pays (`daemon/state/money/purse-choice.ts`). */
   readonly purse?: Purse;
   /** Extra fields that the administrator asks for. */
   readonly fields?: JobFieldValues;

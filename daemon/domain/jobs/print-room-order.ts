@@ -2,11 +2,11 @@
 // than the accepted quote.
 import type { JobId, OrderId, UserId } from "../ids.ts";
 import { payingAccount } from "../limits/purse.ts";
-import { type Money, money, zero } from "../money/money.ts";
-import type { Quote } from "./price.ts";
 import type { PrintUse } from "../limits/quota.ts";
 import { type Attribution, mapUse, noUse, type QuotaUse, quotaUseOf } from "../limits/quota-usage.ts";
-import type { Hold, QuotaHold, Reservation } from "./reservation.ts";
+import { type Money, money, zero } from "../money/money.ts";
+import type { Quote } from "./charges/price.ts";
+import type { Hold, QuotaHold, Reservation } from "./charges/reservation.ts";
 
 /** An order is `refused` by the print room and `canceled` by the user. */
 export const orderStates = [

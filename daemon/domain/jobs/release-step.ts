@@ -1,11 +1,11 @@
 // The explanation of a release: the steps of its decision, and the ways out of a refusal.
 import { defined } from "../defined.ts";
-import { sumBy } from "../sum.ts";
-import type { Ticket } from "./document.ts";
-import type { Money } from "../money/money.ts";
-import type { Quote } from "./price.ts";
 import type { Purse } from "../limits/purse.ts";
+import type { Money } from "../money/money.ts";
 import type { Refusal, RefusalCode } from "../refusal.ts";
+import { sumBy } from "../sum.ts";
+import type { Quote } from "./charges/price.ts";
+import type { Ticket } from "./document.ts";
 
 /** What a step is about, in the order in which steps are shown. */
 export const stepTopics = ["groups", "printer", "rule", "right", "quota", "payer"] as const;

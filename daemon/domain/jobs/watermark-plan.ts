@@ -1,14 +1,15 @@
 // Plans the conversion of a document that gets a watermark. The box selects and lays out the pages itself, so
 // that it can stamp each side of the paper as it will be printed.
+
+import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
 import {
-  checkCollation,
   type ConversionEngine,
   type ConversionSpec,
+  checkCollation,
   type PrintPlan,
   planConversion,
 } from "./conversion-plan.ts";
 import { type DocumentFormat, type PackedFacts, passThroughFormats, type Ticket } from "./document.ts";
-import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
 
 export interface StampedPrintPlan extends PrintPlan {
   readonly making: ConversionSpec;

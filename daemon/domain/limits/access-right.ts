@@ -1,7 +1,8 @@
 // Access rights: what the members of a user group may do at a printer. A right is set for all printers, for a
 // group of printers, or for a single printer.
-import { entryOf } from "../people/group-nesting.ts";
+
 import type { PrinterName } from "../ids.ts";
+import { entryOf } from "../people/group-nesting.ts";
 import { foldForSearch } from "../search-text.ts";
 
 /** The functions in the rights matrix, in column order. */

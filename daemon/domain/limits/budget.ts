@@ -1,8 +1,8 @@
 // The terms of a budget, and how it is refilled. Its money is an account of the ledger (`purse.ts` has the id).
 import type { LocalRecord } from "../access/role-permissions.ts";
-import { type Account, postAmount } from "../money/account.ts";
 import { type Calendar, dateAt, firstDayOfNextSpan, type Span } from "../calendar.ts";
 import type { AccountId, UserId } from "../ids.ts";
+import { type Account, postAmount } from "../money/account.ts";
 import { applyPermille, type Money, money } from "../money/money.ts";
 import type { BudgetGeneration, BudgetOwner } from "./purse.ts";
 

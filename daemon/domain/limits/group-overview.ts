@@ -1,4 +1,12 @@
 // Makes the card of each group: what is set for it, and what the sample jobs of its people came to. Pure.
+
+import { defined } from "../defined.ts";
+import type { PriceProfile } from "../jobs/charges/price.ts";
+import type { LongWork } from "../long-work.ts";
+import type { GrantPlan } from "../money/grant-plan.ts";
+import { expandGroups, includesGroup, type Nesting } from "../people/group-nesting.ts";
+import type { Unit } from "../people/organisational-unit.ts";
+import { foldForSearch } from "../search-text.ts";
 import {
   defaultRightsGroup,
   type GroupRights,
@@ -7,7 +15,6 @@ import {
   type Rights,
   saysOnlyNever,
 } from "./access-right.ts";
-import { defined } from "../defined.ts";
 import {
   type CountedDetail,
   countPeople,
@@ -21,11 +28,6 @@ import {
   tallyLosses,
   tallyTerms,
 } from "./group-tally.ts";
-import { expandGroups, includesGroup, type Nesting } from "../people/group-nesting.ts";
-import type { LongWork } from "../long-work.ts";
-import type { GrantPlan } from "../money/grant-plan.ts";
-import type { Unit } from "../people/organisational-unit.ts";
-import type { PriceProfile } from "../jobs/price.ts";
 import type { Rule } from "./print-rule.ts";
 import {
   type Caveat,
@@ -38,7 +40,6 @@ import {
 } from "./print-terms.ts";
 import type { OwnedPayerSetting, Purse } from "./purse.ts";
 import type { Quota } from "./quota.ts";
-import { foldForSearch } from "../search-text.ts";
 
 type FirstMember = Pick<Members, "outcome" | "caveats">;
 

@@ -1,7 +1,9 @@
 // Chooses which sides of a job a quota offers, and takes their value off the price. Sides are offered in the
 // order in which they come out, each one while every offering counter that counts it has room.
-import { toBilledFacts } from "../jobs/blank-backs.ts";
+
 import { defined } from "../defined.ts";
+import { type PrintedPart, type Quote, quotePrintedPart, type UserPrices } from "../jobs/charges/price.ts";
+import { isPoster } from "../jobs/charges/size-price.ts";
 import {
   addToTally,
   type Impression,
@@ -12,21 +14,20 @@ import {
   type Tally,
   type Ticket,
 } from "../jobs/document.ts";
-import { isPoster } from "../jobs/size-price.ts";
-import type { Account } from "../money/account.ts";
-import { listSlicesAgainst, type Spender } from "../money/copier-slice.ts";
-import { type Money, money } from "../money/money.ts";
+import { toBilledFacts } from "../jobs/options/blank-backs.ts";
 import {
   countSides,
   countTimesOut,
   findNextSide,
   type OutputOrder,
   outputOrderOf,
-} from "../jobs/output-order.ts";
-import { type PrintedPart, type Quote, quotePrintedPart, type UserPrices } from "../jobs/price.ts";
+} from "../jobs/options/output-order.ts";
+import type { Account } from "../money/account.ts";
+import { listSlicesAgainst, type Spender } from "../money/copier-slice.ts";
+import { type Money, money } from "../money/money.ts";
 import { sumBy } from "../sum.ts";
-import { mapUse, measures, noUse, type QuotaUse } from "./quota-usage.ts";
 import type { Offer, OfferRoom } from "./offer.ts";
+import { mapUse, measures, noUse, type QuotaUse } from "./quota-usage.ts";
 
 /** The sides of a job in the order in which they come out. */
 export interface SideSequence {

@@ -1,7 +1,8 @@
 // Approvals of prints: a print rule names somebody who must say yes before a job prints. A request and its
 // answer are part of the job's record, and end with it.
-import type { Ticket } from "../jobs/document.ts";
+
 import type { PrinterName, UserId } from "../ids.ts";
+import type { Ticket } from "../jobs/document.ts";
 import type { Money } from "../money/money.ts";
 import type { Purse } from "./purse.ts";
 

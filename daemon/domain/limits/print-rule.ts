@@ -1,15 +1,16 @@
 // Print rules: conditions on a job, each with an action. Rules run once, in order, and each sees the result
 // of the previous ones. Pure, and linear in time.
-import type { PackedFacts, SizeClass, Ticket } from "../jobs/document.ts";
+
 import type { PrinterName, QueueName } from "../ids.ts";
+import type { Quote } from "../jobs/charges/price.ts";
+import type { PackedFacts, SizeClass, Ticket } from "../jobs/document.ts";
 import type { JobSource } from "../jobs/job.ts";
+import type { Watermark } from "../jobs/watermark.ts";
 import type { Money } from "../money/money.ts";
+import { foldForSearch } from "../search-text.ts";
 import { type Hours, isWithinHours, type LocalTime } from "./opening-hours.ts";
-import type { Quote } from "../jobs/price.ts";
 import { type Approver, isSameApprover } from "./print-approval.ts";
 import type { QuotaUnit } from "./quota.ts";
-import { foldForSearch } from "../search-text.ts";
-import type { Watermark } from "../jobs/watermark.ts";
 
 /** A rule's condition. All fields that are present must match. */
 export interface RuleCondition {

@@ -1,4 +1,4 @@
-// What pages say about the printing of a person or a group. `daemon/state/sample-prints.ts` reads all of it from the
+// What pages say about the printing of a person or a group. `daemon/state/release/sample-prints.ts` reads all of it from the
 // decisions of sample jobs.
 import type { Span } from "../calendar.ts";
 import type { PrinterFunction } from "./access-right.ts";

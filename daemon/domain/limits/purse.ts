@@ -1,10 +1,11 @@
 // A purse is what pays for a job: the person's credit, the establishment, or the budget of a department or an
 // activity. A job has exactly one.
+
+import type { Span } from "../calendar.ts";
 import { type AccountId, type UserId, userAccount } from "../ids.ts";
+import type { UsableAmount } from "../money/account.ts";
 import type { Money } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
-import type { Span } from "../calendar.ts";
-import type { UsableAmount } from "../money/account.ts";
 
 export const budgetKinds = ["department", "activity"] as const;
 

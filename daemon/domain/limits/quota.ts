@@ -1,18 +1,19 @@
 // Quotas limit the pages, colour pages or money that a user, department or activity may use per period. The
 // remainder is kept in an account (`/q/account/quota.…`) that is reserved and spent like credit, but has no
 // ledger rows.
-import { defined } from "../defined.ts";
-import type { Account } from "../money/account.ts";
+
 import {
   type Calendar,
   dateAt,
   firstDayOfNextSpan,
   firstDayOfSpan,
-  schoolCalendar,
   type Span,
+  schoolCalendar,
   typicalDaysIn,
 } from "../calendar.ts";
+import { defined } from "../defined.ts";
 import type { AccountId, BoxId, UserId } from "../ids.ts";
+import type { Account } from "../money/account.ts";
 import { applyPermille, currencyUnit, type Money, money, zero } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
 import { defaultRightsGroup } from "./access-right.ts";

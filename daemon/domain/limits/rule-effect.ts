@@ -1,9 +1,9 @@
 // Encodes the print rules' effect on a job, its payer and its changes of size as a string. The UI sends this
 // string back, with the price, when the user releases the job. If the effect is different by then, the user is
 // asked to confirm again.
-import type { Quote, RuledChange, RuledQuote } from "../jobs/price.ts";
+import type { Quote, RuledChange, RuledQuote } from "../jobs/charges/price.ts";
+import { encodeSizeChanges, parseSizeChanges, type SizeChange } from "../jobs/paper/size-change.ts";
 import type { Purse } from "./purse.ts";
-import { encodeSizeChanges, parseSizeChanges, type SizeChange } from "../jobs/size-change.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;
 

@@ -1,10 +1,11 @@
 // Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
 import { defined } from "../defined.ts";
-import { type PackedFacts, packCounts, plainTicket, type Ticket } from "../jobs/document.ts";
 import type { PrinterName, UserId } from "../ids.ts";
+import { type PriceProfile, pricesFor, quoteDocument } from "../jobs/charges/price.ts";
+import { type PackedFacts, packCounts, plainTicket, type Ticket } from "../jobs/document.ts";
 import type { JobReport, JobRow } from "../money/ledger.ts";
+import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
 import { toLocalTime } from "./opening-hours.ts";
-import { type PriceProfile, pricesFor, quoteDocument } from "../jobs/price.ts";
 import {
   type Rule,
   type RuledJob,
@@ -15,7 +16,6 @@ import {
   withDuplex,
   withMonochrome,
 } from "./print-rule.ts";
-import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
 
 /**
  * Returns the savings of each rule that changed the ticket, relative to the result of the rules before it.

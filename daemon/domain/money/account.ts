@@ -1,6 +1,8 @@
 // An account's balance, reservations and spendable credit. The balance is the sum of free credit granted to
 // the user and the user's own money. Negative own money is a debt, and granted credit never pays it off.
 import { assert } from "../bug.ts";
+import type { AccountId } from "../ids.ts";
+import { type Refusal, refuse } from "../refusal.ts";
 import type { CopierSlice } from "./copier-slice.ts";
 import {
   addGrants,
@@ -12,9 +14,7 @@ import {
   sumOfGrants,
   takeFromGrants,
 } from "./grant.ts";
-import type { AccountId } from "../ids.ts";
 import { type Money, money } from "./money.ts";
-import { type Refusal, refuse } from "../refusal.ts";
 
 export interface Account extends GrantedMoney {
   readonly id: AccountId;

@@ -1,8 +1,8 @@
 // Plans for regular grants: free credit that a group's members receive each period. `regular-grant.ts`
 // applies a plan to an account.
-import { type Calendar, schoolCalendar, type Span, typicalDaysIn } from "../calendar.ts";
-import type { Money } from "./money.ts";
+import { type Calendar, type Span, schoolCalendar, typicalDaysIn } from "../calendar.ts";
 import { foldForSearch } from "../search-text.ts";
+import type { Money } from "./money.ts";
 
 export interface GrantTerms {
   readonly amount: Money;

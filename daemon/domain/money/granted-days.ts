@@ -5,8 +5,8 @@ import {
   daysBetween,
   firstDayOfNextSpan,
   firstDayOfSpan,
-  schoolCalendar,
   type Span,
+  schoolCalendar,
 } from "../calendar.ts";
 import { currencyUnit, type Money, money } from "./money.ts";
 

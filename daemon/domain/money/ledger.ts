@@ -3,12 +3,6 @@
 // the old one.
 
 import type { Actor } from "../access/actor.ts";
-import type { Alert } from "../reports/alert.ts";
-import type { AuditChange } from "../reports/audit-changes.ts";
-import type { BookkeepingSettings } from "./bookkeeping.ts";
-import type { ClosedBudget, MonthClosing } from "./closed-month.ts";
-import type { DocumentFormat, SizeClass } from "../jobs/document.ts";
-import type { Grant } from "./grant.ts";
 import type {
   AccountId,
   BoxId,
@@ -21,22 +15,28 @@ import type {
   RowId,
   UserId,
 } from "../ids.ts";
+import type { Evidence } from "../jobs/charges/page-count-evidence.ts";
+import type { PriceLine } from "../jobs/charges/price.ts";
+import type { DocumentFormat, SizeClass } from "../jobs/document.ts";
 import type { IdentityStrength, JobSource } from "../jobs/job.ts";
 import type { JobFieldValues } from "../jobs/job-field.ts";
-import type { MeterReading } from "../printers/meter-reading.ts";
-import type { Money } from "./money.ts";
-import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
-import type { Evidence } from "../jobs/page-count-evidence.ts";
-import type { PriceLine } from "../jobs/price.ts";
+import type { SenderStep } from "../jobs/sender-steps.ts";
 import type { Purse, SharedPurse } from "../limits/purse.ts";
 import type { CountedUse, QuotaUse } from "../limits/quota-usage.ts";
+import type { MeterReading } from "../printers/meter-reading.ts";
 import type { Refusal } from "../refusal.ts";
+import type { Alert } from "../reports/alert.ts";
+import type { AuditChange } from "../reports/audit-changes.ts";
 import type { Savings } from "../reports/saving.ts";
+import type { BookkeepingSettings } from "./bookkeeping.ts";
+import type { ClosedBudget, MonthClosing } from "./closed-month.ts";
+import type { Grant } from "./grant.ts";
+import type { Money } from "./money.ts";
+import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
+import type { SuspenseReason } from "./suspense.ts";
 import type { CreditPart } from "./taxed-credit.ts";
 import type { TillLine } from "./till.ts";
 import type { Vat } from "./vat.ts";
-import type { SuspenseReason } from "./suspense.ts";
-import type { SenderStep } from "../jobs/sender-steps.ts";
 
 export type { Actor } from "../access/actor.ts";
 

@@ -1,13 +1,14 @@
 // What a charge that is moved to another payer keeps of the one that it replaces.
-import { countKind, type Impression, isSameKind } from "../jobs/document.ts";
+
 import type { ReservationId, RowId } from "../ids.ts";
+import type { PriceLine } from "../jobs/charges/price.ts";
+import { countKind, type Impression, isSameKind } from "../jobs/document.ts";
+import { listSides, type SideSequence } from "../limits/offered-pages.ts";
+import type { Purse } from "../limits/purse.ts";
 import { sumBy, totalAmount } from "../sum.ts";
 import { ownPartOf, userLegOf } from "./charge-funding.ts";
 import type { MoneyRow, Service } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
-import { listSides, type SideSequence } from "../limits/offered-pages.ts";
-import type { PriceLine } from "../jobs/price.ts";
-import type { Purse } from "../limits/purse.ts";
 import type { ChargeRows, Refundable } from "./refund-amount.ts";
 
 /** Returns the id that a charge gets when it is moved to another payer: `.moved1` is added, then `.moved2`. */

@@ -38,8 +38,8 @@ interface MovementEntry {
   readonly manual: boolean;
   /**
    * What stands behind the money, which decides what an operator needs in order to book it.
-   * - `gift`: nothing comes in return, so it needs a fresh proof and an approval.
-   * - `exchange`: a till, an earlier charge or another account answers for it, so a fresh proof is enough.
+   * - `gift`: nothing comes in return, so it needs re-authentication and an approval.
+   * - `exchange`: a till, an earlier charge or another account answers for it, so re-authentication is enough.
    * - `proven`: a print, a voucher's code or a payment provider vouches for it.
    */
   readonly nature: "gift" | "exchange" | "proven";

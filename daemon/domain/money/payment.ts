@@ -1,7 +1,7 @@
 // Online payments: a site's contracts with payment providers, and the life cycle of each payment.
 import type { BoxId, ContractName, PaymentId, UserId } from "../ids.ts";
-import type { Money } from "./money.ts";
 import { hourMs, minuteMs, secondMs } from "../time-units.ts";
+import type { Money } from "./money.ts";
 
 /** `activation` is the final test that PayFiP requires. Only `live` moves money. */
 export const paymentModes = ["test", "activation", "live"] as const;

@@ -1,11 +1,11 @@
 // Computes a refund's amount and pages from whichever of the two was requested.
 import { defined } from "../defined.ts";
 import { type OrderId, type ReservationId, revenueAccount, type UserId, unreservedChargeId } from "../ids.ts";
+import { payingAccount } from "../limits/purse.ts";
+import { type CountedUse, noUse, type QuotaUse } from "../limits/quota-usage.ts";
 import { sumBy } from "../sum.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
-import { payingAccount } from "../limits/purse.ts";
-import { type CountedUse, noUse, type QuotaUse } from "../limits/quota-usage.ts";
 
 /**
  * The ledger rows of one print: `charge` moved the money, and `ending` recorded the job's end. A free job has

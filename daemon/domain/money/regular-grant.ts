@@ -1,8 +1,9 @@
 // Gives a user their recurring free credit (regular grant) once per period. If the user's grant plan changes,
 // the new plan takes effect at once, minus what was already granted.
-import { type Account, endGrants, grantMoney, takeMoney } from "./account.ts";
+
 import { type Calendar, dateAt, firstDayOfNextSpan, firstDayOfSpan, schoolCalendar } from "../calendar.ts";
 import { defined } from "../defined.ts";
+import { type Account, endGrants, grantMoney, takeMoney } from "./account.ts";
 import { type Grant, haveSameExpiry, isGrantExpired, listRemainingGrants } from "./grant.ts";
 import type { GrantTerms } from "./grant-plan.ts";
 import { addGrantedDays, type DayRange, type GrantedDays, sumGrantedForDays } from "./granted-days.ts";

@@ -1,7 +1,8 @@
 // Patrons are the users whose barcode and PIN a library system checks.
+
+import { type Refusal, refuse } from "../refusal.ts";
 import { foldForSearch } from "../search-text.ts";
 import type { Patron, User } from "./user.ts";
-import { type Refusal, refuse } from "../refusal.ts";
 
 /** What the library system says of a patron, as far as the box keeps it. The name may be empty. */
 export interface PatronFacts {
@@ -9,7 +10,7 @@ export interface PatronFacts {
   readonly patron: Patron;
 }
 
-/** Only ASCII: a library's database may ignore accents, and each spelling would get its own wrong tries. */
+/** Only ASCII: a library's database may ignore accents, and each spelling would get its own failed attempts. */
 export const isBarcode = (text: string): boolean => /^[A-Za-z0-9][\w.+-]{0,63}$/.test(text);
 
 /** Removes the spaces by which cards group the digits of their number. */

@@ -1,9 +1,9 @@
 // User sources are the LDAP directories, clouds and list files from which users are synchronised regularly. This
 // module describes the sources and their synchronisation runs.
 import type { BoxId, SourceName } from "../ids.ts";
+import { hourMs } from "../time-units.ts";
 import type { PersonProfile } from "./person-fields.ts";
 import type { ScimToken } from "./scim.ts";
-import { hourMs } from "../time-units.ts";
 import type { User } from "./user.ts";
 
 export interface Source {
@@ -23,7 +23,7 @@ export interface Source {
    * (`daemon/features/directories/sources/`).
    */
   readonly options: Readonly<Record<string, unknown>>;
-  /** The password, secret or key for reading the source, encrypted, or its placeholder (`daemon/state/voter-secrets.ts`). */
+  /** The password, secret or key for reading the source, encrypted, or its placeholder (`daemon/state/access/voter-secrets.ts`). */
   readonly secret?: string;
   /** The private key of a directory's client certificate, encrypted. */
   readonly sealedKey?: string;

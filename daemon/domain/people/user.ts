@@ -1,8 +1,8 @@
 // A user, their secrets, sessions and locks.
 import type { PrinterName, SourceName, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
-import type { PersonProfile } from "./person-fields.ts";
 import type { NoticeChoices, NoticeEvent } from "../reports/user-notification.ts";
+import type { PersonProfile } from "./person-fields.ts";
 import { splitWindowsNames } from "./windows-name.ts";
 
 /** Roles that give access to other users' data. Users need no role for their own. */
@@ -129,7 +129,7 @@ export interface User extends PersonProfile {
   readonly cards: readonly string[];
   readonly code?: string;
   /**
-   * scrypt hash of the PIN (see `daemon/runtime/password-hashing.ts`). If absent, the card alone is enough.
+   * scrypt hash of the PIN (see `daemon/runtime/crypto/password-hashing.ts`). If absent, the card alone is enough.
    */
   readonly pin?: string;
   readonly password?: string;

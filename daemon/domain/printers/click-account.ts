@@ -5,8 +5,8 @@ import { addDays, daysBetween, type Period } from "../calendar.ts";
 import type { LongWork } from "../long-work.ts";
 import { sumAll, sumBy } from "../sum.ts";
 import { type ClickEntry, netClicksOf } from "./click-entries.ts";
-import { billsBareMinimum, countUnused, type LeaseCounter } from "./lease-volumes.ts";
 import { isProvisional, maxReadingShiftDays, spanPeriods } from "./lease.ts";
+import { billsBareMinimum, countUnused, type LeaseCounter } from "./lease-volumes.ts";
 
 /** The account after a settlement. Its days are those since it was last opened. */
 export interface ClickBalance extends Period {

@@ -5,9 +5,6 @@ import { type Money, money, zero } from "../money/money.ts";
 import { sumBy } from "../sum.ts";
 import { type ClickAccount, type ClickBalance, keepClickAccount } from "./click-account.ts";
 import { type ClickEntry, indexAdvanceOf, netClicksOf } from "./click-entries.ts";
-import { type ClickCount, type CountingRule, countPool, type LeaseMeter } from "./lease-meters.ts";
-import { splitByRevision } from "./lease-revisions.ts";
-import { countCovered, countPayable, groupByVolume, type LeaseCounter, volumeOf } from "./lease-volumes.ts";
 import {
   type CounterKind,
   type Invoice,
@@ -19,6 +16,9 @@ import {
   priceClicks,
   spanPeriods,
 } from "./lease.ts";
+import { type ClickCount, type CountingRule, countPool, type LeaseMeter } from "./lease-meters.ts";
+import { splitByRevision } from "./lease-revisions.ts";
+import { countCovered, countPayable, groupByVolume, type LeaseCounter, volumeOf } from "./lease-volumes.ts";
 
 export interface CheckedCounter {
   readonly kind: CounterKind;

@@ -1,11 +1,12 @@
 // Copiers beside terminals: how their pages are counted, and which functions a card unlocks.
+
+import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "../ids.ts";
+import type { SizeClass } from "../jobs/paper/paper-size.ts";
+import type { OfferRoom } from "../limits/offer.ts";
+import type { SharedPurse } from "../limits/purse.ts";
+import type { Money } from "../money/money.ts";
 import type { Refusal } from "../refusal.ts";
 import type { PanelSetup } from "./copier-panel.ts";
-import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "../ids.ts";
-import type { OfferRoom } from "../limits/offer.ts";
-import type { Money } from "../money/money.ts";
-import type { SizeClass } from "../jobs/paper-size.ts";
-import type { SharedPurse } from "../limits/purse.ts";
 
 /**
  * How a copier's pages are counted: by its SNMP counters, by the user codes that people enter on the copier,

@@ -1,6 +1,6 @@
 // A printer's capabilities for one document format. They can differ by format: many printers advertise 99
 // copies but make them only for photos, and print a raster once.
-import type { EvidenceProfile } from "../jobs/page-count-evidence.ts";
+import type { EvidenceProfile } from "../jobs/charges/page-count-evidence.ts";
 
 /** The capabilities that differ between formats. */
 export interface FormatSupport {

@@ -1,22 +1,22 @@
 // Compares the rent and the click prices of an invoice with those that the lease had at the time.
 import { addDays, type Period } from "../calendar.ts";
-import { splitByRevision } from "./lease-revisions.ts";
+import { type Money, money, zero } from "../money/money.ts";
 import {
   billsClicks,
   brokenMonthDays,
-  cent,
   type ClickKind,
+  type Clicks,
+  cent,
   clickKinds,
   countDays,
-  type Clicks,
-  type LeasePeriod,
   countPeriods,
   type Invoice,
+  type LeasePeriod,
   type LeaseTerms,
   priceClicks,
   roundToCents,
 } from "./lease.ts";
-import { type Money, money, zero } from "../money/money.ts";
+import { splitByRevision } from "./lease-revisions.ts";
 
 export const priceDoubts = ["no-term", "rent-days", "rent-overlap", "outside", "revised"] as const;
 

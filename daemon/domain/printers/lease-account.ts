@@ -14,13 +14,11 @@ import {
   priceExcess,
 } from "./click-verdicts.ts";
 import { type CheckedPrice, checkPrices } from "./invoice-prices.ts";
-import type { LeaseMeter } from "./lease-meters.ts";
-import { countCovered, findIncludedCharged, groupByVolume, type LeaseCounter } from "./lease-volumes.ts";
 import {
   billsClicks,
-  cent,
   type ClickKind,
   type CounterKind,
+  cent,
   clickKinds,
   countSharedDays,
   forBothKinds,
@@ -34,6 +32,8 @@ import {
   rentDaysOf,
   roundToCents,
 } from "./lease.ts";
+import type { LeaseMeter } from "./lease-meters.ts";
+import { countCovered, findIncludedCharged, groupByVolume, type LeaseCounter } from "./lease-volumes.ts";
 import type { MeterBreak } from "./meter-reading.ts";
 import { computeRent, isDated, keepRentAccount, type RentAccount } from "./rent-account.ts";
 

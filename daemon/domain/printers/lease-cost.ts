@@ -1,7 +1,20 @@
 // What a lease's pages really cost, and how far its included pages will reach.
 import { addDays, addMonths, intersectPeriods, type Period } from "../calendar.ts";
+import { type Money, money } from "../money/money.ts";
 import { sumBy } from "../sum.ts";
-import { readCounter } from "./lease-meters.ts";
+import {
+  type ClickKind,
+  type Clicks,
+  clickKinds,
+  countDays,
+  countPeriods,
+  findVolume,
+  forBothKinds,
+  includedPeriodOn,
+  type LeaseTerms,
+  priceClicks,
+  splitByIncludedPeriod,
+} from "./lease.ts";
 import {
   type ClickHistory,
   type ClickSpan,
@@ -10,23 +23,10 @@ import {
   showsUsualPace,
   sumClicks,
 } from "./lease-forecast.ts";
-import { computeRent } from "./rent-account.ts";
-import {
-  type ClickKind,
-  type Clicks,
-  clickKinds,
-  findVolume,
-  forBothKinds,
-  countPeriods,
-  includedPeriodOn,
-  type LeaseTerms,
-  priceClicks,
-  countDays,
-  splitByIncludedPeriod,
-} from "./lease.ts";
+import { readCounter } from "./lease-meters.ts";
 import { splitByRevision } from "./lease-revisions.ts";
 import type { MeterCounters } from "./meter-reading.ts";
-import { type Money, money } from "../money/money.ts";
+import { computeRent } from "./rent-account.ts";
 
 export interface PageCost extends Period {
   readonly clicks: Clicks;

@@ -3,13 +3,13 @@ import { addDays, daysBetween, type Period } from "../calendar.ts";
 import { sumBy } from "../sum.ts";
 import { type ClickEntry, indexAdvanceOf, netClicksOf } from "./click-entries.ts";
 import {
+  brokenMonthDays,
   type CounterKind,
   countDays,
   countPeriods,
   countSharedDays,
-  includedPeriodOn,
   findVolume,
-  brokenMonthDays,
+  includedPeriodOn,
   type LeaseTerms,
   maxReadingShiftDays,
   monthsInPeriod,

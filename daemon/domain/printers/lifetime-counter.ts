@@ -1,6 +1,6 @@
 // Models how a printer's lifetime page counter counts. Its stated unit is unreliable: Ricoh's says "sheets"
 // but adds two per duplex sheet, and many count A3 twice.
-import type { ExpectedPages } from "../jobs/page-count-evidence.ts";
+import type { ExpectedPages } from "../jobs/charges/page-count-evidence.ts";
 
 export interface CountingWay {
   /**

@@ -2,8 +2,8 @@
 import { daysBetween } from "../calendar.ts";
 import type { CopierName } from "../ids.ts";
 import { sumBy } from "../sum.ts";
-import type { Supply } from "./printer-supply.ts";
 import { dayMs } from "../time-units.ts";
+import type { Supply } from "./printer-supply.ts";
 
 /**
  * The counters besides the total, which only some makes tell. `blackLarge` and `colorLarge` count A3 and

@@ -1,9 +1,13 @@
 // A printer's capabilities, and the features of a ticket that it lacks.
 import { type ColorMode, isBooklet, maxTicketCopies, type Quality, type Ticket } from "../jobs/document.ts";
-import { type Finishing, finishings } from "../jobs/finishings.ts";
-import { takesMedia } from "../jobs/paper-choice.ts";
+import { type Finishing, finishings } from "../jobs/options/finishings.ts";
+import {
+  listMissingOptions,
+  type OptionCapabilities,
+  type OptionFeature,
+} from "../jobs/options/print-options.ts";
+import { takesMedia } from "../jobs/paper/paper-choice.ts";
 import { capabilitiesForFormat, type FormatCapabilities } from "./format-support.ts";
-import { listMissingOptions, type OptionCapabilities, type OptionFeature } from "../jobs/print-options.ts";
 
 /** The capabilities that a printer last reported. Jobs are checked against them before they are sent. */
 export interface Capabilities extends OptionCapabilities, FormatCapabilities {

@@ -1,14 +1,15 @@
 // Printers, queues and terminals as the operator set them up.
-import type { PrinterAccounting } from "./accounting-code.ts";
+
 import type { PriceName, PrinterName, QueueName, TerminalName } from "../ids.ts";
+import type { CountingProfile, EvidenceProfile } from "../jobs/charges/page-count-evidence.ts";
 import type { IdentityStrength } from "../jobs/job.ts";
 import type { Hours } from "../limits/opening-hours.ts";
-import type { CountingProfile, EvidenceProfile } from "../jobs/page-count-evidence.ts";
+import type { ReleaseMode } from "../people/user.ts";
+import type { PrinterAccounting } from "./accounting-code.ts";
 import type { DeviceIdentity } from "./device-identity.ts";
 import type { Capabilities } from "./printer-capabilities.ts";
 import type { QueueDefaults } from "./queue-defaults.ts";
 import type { QueueDriver } from "./queue-driver.ts";
-import type { ReleaseMode } from "../people/user.ts";
 
 /** A printer's lifetime page counter. */
 export interface LifeCount {

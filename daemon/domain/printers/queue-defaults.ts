@@ -1,7 +1,7 @@
 // A queue's default print options. Clients see them as the printer's defaults and may override each one.
 import { defined } from "../defined.ts";
 import { type ColorMode, plainTicket, type Sides, type Ticket } from "../jobs/document.ts";
-import { type OptionValues, withOptionValues } from "../jobs/option-choices.ts";
+import { type OptionValues, withOptionValues } from "../jobs/options/option-choices.ts";
 
 /** A queue's default print options. Absent ones fall back to the built-in defaults in `plainTicket`. */
 export interface QueueDefaults {

@@ -1,7 +1,6 @@
 // The running account of a lease's rent, in which each day is owed once.
 import { addDays, addMonths, type Period } from "../calendar.ts";
 import { sumAll, sumBy } from "../sum.ts";
-import { splitByRevision } from "./lease-revisions.ts";
 import {
   billsClicks,
   countDays,
@@ -11,6 +10,7 @@ import {
   maxReadingShiftDays,
   rentDaysOf,
 } from "./lease.ts";
+import { splitByRevision } from "./lease-revisions.ts";
 
 export interface RentAccount {
   /** The lease's rent for the days that the invoices cover. */

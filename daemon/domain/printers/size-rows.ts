@@ -1,5 +1,5 @@
 // The rows in which machines count sides by paper size, and which paper a row of several sizes stands for.
-import { isSameSize, type PaperSize, type SizeClass, sizeClass } from "../jobs/paper-size.ts";
+import { isSameSize, type PaperSize, type SizeClass, sizeClass } from "../jobs/paper/paper-size.ts";
 import { type CountedSize, countedSizes } from "./copier.ts";
 
 /** `oversize` is what makers call "large": A3 and Ledger, or Legal at a machine that takes neither. */

@@ -3,6 +3,7 @@
 // leaves the fewest unexplained pages is used.
 import { defined } from "../defined.ts";
 import type { BoxId } from "../ids.ts";
+import { largeSizes } from "../jobs/paper/paper-size.ts";
 import type { JobRow } from "../money/ledger.ts";
 import { sumBy } from "../sum.ts";
 import {
@@ -12,7 +13,6 @@ import {
   type JobPaper,
   maxCounterLagMs,
 } from "./lifetime-counter.ts";
-import { largeSizes } from "../jobs/paper-size.ts";
 
 /** How far a printer's lifetime page counter advanced between two readings. Times are in ms since 1970. */
 export interface CountedInterval {

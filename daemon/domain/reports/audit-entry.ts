@@ -1,7 +1,7 @@
 // Decides which ledger rows are changes for "Who changed what", and whom and what each one concerns.
 import type { Actor } from "../access/actor.ts";
-import { type AuditActEntry, type AuditThing, auditActs, isAuditAct } from "./audit-acts.ts";
 import type { UserId } from "../ids.ts";
+import { budgetOwnerOf } from "../limits/purse.ts";
 import {
   type AuditRow,
   type JobRow,
@@ -11,7 +11,7 @@ import {
   type TillRow,
 } from "../money/ledger.ts";
 import type { Unit, UnitKind } from "../people/organisational-unit.ts";
-import { budgetOwnerOf } from "../limits/purse.ts";
+import { type AuditActEntry, type AuditThing, auditActs, isAuditAct } from "./audit-acts.ts";
 
 export type ChangeRow = AuditRow | MoneyRow | TillRow | JobRow;
 

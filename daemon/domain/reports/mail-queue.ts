@@ -1,8 +1,8 @@
 // The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
 // queued message is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "../ids.ts";
-import { dayMs } from "../time-units.ts";
 import type { TonerForecast } from "../printers/toner-forecast.ts";
+import { dayMs } from "../time-units.ts";
 import type { Message } from "./user-notification.ts";
 
 /** An incident's description and remedy, by language. */

@@ -1,7 +1,7 @@
 // Reports that are mailed whenever a day, a week or a month has ended.
 import { dateAt, firstDayOfNextSpan, firstDayOfPreviousSpan, firstDayOfSpan } from "../calendar.ts";
-import type { mailedReports, ReportFormat } from "./report.ts";
 import type { Role, RoleScope } from "../people/user.ts";
+import type { mailedReports, ReportFormat } from "./report.ts";
 
 export const mailSpans = ["day", "week", "month"] as const;
 export type MailSpan = (typeof mailSpans)[number];

@@ -32,7 +32,7 @@ export interface Webhook {
   readonly id: string;
   /** The receiver's address. If it has a user name and password, `sealedUrl` has them and this does not. */
   readonly url: string;
-  /** The whole address, encrypted. Only voters have it and `secret`; see `daemon/state/voter-secrets.ts`. */
+  /** The whole address, encrypted. Only voters have it and `secret`; see `daemon/state/access/voter-secrets.ts`. */
   readonly sealedUrl?: string;
   readonly topics: readonly WebhookTopic[];
   /** The signing secret, encrypted. */

@@ -4,20 +4,20 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { access, constants, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { finished } from "node:stream/promises";
-import type { Core } from "../../core.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/boxes/nightly-backup.ts";
-import { resolveScanFolder } from "../../domain/jobs/scan.ts";
-import { syncDirectory } from "../../runtime/files.ts";
+import type { Core } from "#core.ts";
+import type { BackupFile, BackupPlan, BackupProblem } from "#domain/boxes/nightly-backup.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { resolveScanFolder } from "#domain/jobs/scans/scan.ts";
+import { type ErasedList, erasedListFileName } from "#features/privacy/index.ts";
+import { syncDirectory } from "#runtime/files.ts";
 import {
   deleteFromFolder,
   deliverToFolder,
   readFromFolder,
   replaceInFolder,
   type SharedFolderAccess,
-} from "../../runtime/outgoing/smb-client.ts";
-import { type ErasedList, erasedListFileName } from "../privacy/index.ts";
+} from "#runtime/outgoing/smb-client.ts";
 
 export interface FolderFailure {
   readonly problem: BackupProblem;

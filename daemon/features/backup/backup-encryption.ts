@@ -4,7 +4,7 @@ import { createCipheriv, createDecipheriv, scrypt, timingSafeEqual } from "node:
 import { type FileHandle, open } from "node:fs/promises";
 import { UnusableBackup } from "./flaw.ts";
 
-interface SealHeader {
+interface EncryptionHeader {
   readonly quoin: "sealed";
   /** The format version. Increase it when older versions could not decrypt the file. */
   readonly format: number;
@@ -40,13 +40,13 @@ export interface Passphrase {
  * Encrypts a text under a passphrase, chunk by chunk. `salt` must be fresh for each text so that no key is
  * reused.
  */
-export async function* sealBackup(
+export async function* encryptBackup(
   text: AsyncIterable<string>,
   passphrase: Passphrase,
   salt: Uint8Array,
 ): AsyncGenerator<Buffer> {
   const { key, check } = await deriveKey(passphrase, salt);
-  const written: SealHeader = {
+  const written: EncryptionHeader = {
     quoin: "sealed",
     format,
     drawn: passphrase.drawn,
@@ -78,7 +78,7 @@ export async function* sealBackup(
  * {@link UnusableBackup} if the passphrase is missing or wrong or the file is damaged; text streamed before
  * the error is authentic but incomplete.
  */
-export async function unsealBackup(
+export async function decryptBackup(
   path: string,
   passphrase: () => Promise<string | undefined>,
 ): Promise<{ sealed: boolean; text: AsyncIterable<string> }> {
@@ -149,11 +149,13 @@ async function* decodeUtf8(bytes: AsyncIterable<Buffer>): AsyncGenerator<string>
   for await (const part of bytes) yield decoder.decode(part, { stream: true });
 }
 
-async function readHeader(file: FileHandle): Promise<(SealHeader & { readonly bytes: Buffer }) | undefined> {
+async function readHeader(
+  file: FileHandle,
+): Promise<(EncryptionHeader & { readonly bytes: Buffer }) | undefined> {
   const { buffer, bytesRead } = await file.read(Buffer.alloc(maxHeaderBytes), 0, maxHeaderBytes, 0);
   const length = buffer.subarray(0, bytesRead).indexOf("\n") + 1;
   try {
-    const head = JSON.parse(buffer.toString("utf8", 0, length)) as SealHeader;
+    const head = JSON.parse(buffer.toString("utf8", 0, length)) as EncryptionHeader;
     return head.quoin === "sealed" ? { ...head, bytes: buffer.subarray(0, length) } : undefined;
   } catch {
     return undefined;

@@ -5,20 +5,20 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Books } from "../../books/index.ts";
-import { type BackupSnapshot, isSnapshotGone, type JournalPosition } from "../../boxes/backup-moment.ts";
-import { clusterCaFiles } from "../../boxes/identity-files.ts";
-import type { Core } from "../../core.ts";
-import { recoveryKeyPath } from "../../domain/boxes/backup.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { ownSettingsFileName } from "../../settings/settings-file.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { replaceFile, syncDirectory } from "../../runtime/files.ts";
-import type { Random } from "../../runtime/random.ts";
-import { isCertificateFile } from "../network/index.ts";
+import type { Books } from "#books/index.ts";
+import { clusterCaFiles } from "#boxes/keys/identity-files.ts";
+import { type BackupSnapshot, isSnapshotGone, type JournalPosition } from "#boxes/ledger/backup-moment.ts";
+import type { Core } from "#core.ts";
+import { recoveryKeyPath } from "#domain/boxes/backup.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isCertificateFile } from "#features/network/index.ts";
+import { fileKeyName } from "#runtime/crypto/file-key.ts";
+import { Fault } from "#runtime/faults.ts";
+import { replaceFile, syncDirectory } from "#runtime/files.ts";
+import type { Random } from "#runtime/random.ts";
+import { ownSettingsFileName } from "#settings/settings-file.ts";
 import { type Authority, fingerprintOf, signBackupHash } from "./authority.ts";
-import { saltBytes, sealBackup } from "./backup-encryption.ts";
-import { fileKeyName } from "../../runtime/file-key.ts";
+import { encryptBackup, saltBytes } from "./backup-encryption.ts";
 
 /**
  * The file format version. Increase it when older versions would misread the file. Format 1 was neither
@@ -131,7 +131,7 @@ async function writeSnapshot(
   const text = appendNewlines(generateBackupLines(parts, snapshot, authority));
   const written = await writeBackupFile(
     file,
-    sealBackup(text, secret, parts.random.bytes(saltBytes)),
+    encryptBackup(text, secret, parts.random.bytes(saltBytes)),
     generatedKey,
   );
   return "refused" in written
@@ -247,6 +247,6 @@ const listIdentityFiles = async (data: string): Promise<string[]> =>
     ...(await readdir(join(data, "secrets"), { recursive: true })).map((name) => `secrets/${name}`),
   ]
     .filter((name) => isIdentityFile(name) && existsSync(join(data, name)))
-    // A restore keeps a box's settings if the backup has none, and these need the key that they were sealed with.
+    // A restore keeps a box's settings if the backup has none, and these need the key that they were encrypted with.
     .filter((name) => name !== fileKeyName || existsSync(join(data, ownSettingsFileName)))
     .sort();

@@ -1,10 +1,10 @@
 // Commands `backup` and `restore`, and `nightly-backup` for the backups that the box makes by itself.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { ProblemAnswer } from "../../cli/client.ts";
+import { ProblemAnswer } from "#cli/client.ts";
 import {
-  command,
   type Context,
+  command,
   flag,
   type Lines,
   noun,
@@ -12,15 +12,15 @@ import {
   type Output,
   text,
   usageError,
-} from "../../cli/declare.ts";
-import { promptLine } from "../../cli/input.ts";
-import type { RestoredBackup } from "../../domain/boxes/backup.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { Fault, isFault } from "../../runtime/faults.ts";
-import { formatBytes } from "../../words/format.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { refusalHttpStatus } from "../../words/refusals.ts";
+} from "#cli/declare.ts";
+import { promptLine } from "#cli/input.ts";
+import type { RestoredBackup } from "#domain/boxes/backup.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
+import { formatBytes } from "#words/format.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { refusalHttpStatus } from "#words/problems/refusals.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
 
 export const backupCommands = [

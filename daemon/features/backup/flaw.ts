@@ -1,5 +1,5 @@
 // The reasons why a backup file supplied by a user cannot be used.
-import { Fault } from "../../runtime/faults.ts";
+import { Fault } from "#runtime/faults.ts";
 
 /**
  * The reasons why a backup file cannot be used. Each has a user-facing message under `detail.<flaw>` in

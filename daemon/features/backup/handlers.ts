@@ -1,7 +1,7 @@
 // The API handlers of the backup feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
 import { saveBackupPlan } from "./nightly-backup-setup.ts";
 import { buildNightlyBackupView } from "./nightly-backup-view.ts";
 import { confirmAdministrator, measureRestore } from "./restore-confirmation.ts";

@@ -1,11 +1,11 @@
 // Backups, by hand and every night, and restores.
 
-import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { Cluster } from "../../boxes/cluster.ts";
-import type { StartupCore } from "../../core.ts";
-import { sealSettingsAfterUpgrade } from "../../settings/settings-sealing.ts";
+import type { OpenLedger } from "#books/ledger-reader.ts";
+import type { Cluster } from "#boxes/cluster.ts";
+import type { StartupCore } from "#core.ts";
+import { encryptSettingsAfterUpgrade } from "#settings/settings-encryption.ts";
 import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
-import { sealReplacedSecrets } from "./restore/replaced-secrets.ts";
+import { encryptReplacedSecrets } from "./restore/replaced-secrets.ts";
 import type { BackupService } from "./service.ts";
 import { createTakeover } from "./takeover.ts";
 import { createRestores, type RestoreParts } from "./uploaded-restore.ts";
@@ -22,7 +22,7 @@ export {
 } from "./restore/restore.ts";
 export type { BackupService } from "./service.ts";
 
-import type { Engine } from "../../boxes/engine.ts";
+import type { Engine } from "#boxes/engine.ts";
 
 export interface BackupNeeds
   extends Pick<BackupService, "signIn">,
@@ -36,7 +36,7 @@ export async function start(
   core: StartupCore,
   { ledger, engine, cluster, signIn, ...restoring }: BackupNeeds,
 ): Promise<BackupService> {
-  await sealSettingsAfterUpgrade(core, () => sealReplacedSecrets(core.data));
+  await encryptSettingsAfterUpgrade(core, () => encryptReplacedSecrets(core.data));
   const { books, keeper, verifier } = ledger;
   const parts = { ...core, verifier, backup: createBackupWriter({ ...core, ...ledger, engine, cluster }) };
   const { backup, takeBackup } = createBackups(parts);

@@ -1,21 +1,21 @@
 // Checks and saves the plan of the nightly backup: its time, its folder and its secrets.
 
 import { resolve, sep } from "node:path";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { refuseWithoutSecret } from "#domain/access/secret-destination.ts";
 import {
-  backupDefaults,
   type BackupPlan,
   type BackupSecrets,
+  backupDefaults,
   type NightlyBackup,
-} from "../../domain/boxes/nightly-backup.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { normalizeFolderPath, serverOf } from "../../domain/jobs/scan.ts";
+} from "#domain/boxes/nightly-backup.ts";
+import { defined } from "#domain/defined.ts";
+import { normalizeFolderPath, serverOf } from "#domain/jobs/scans/scan.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { createLocalBackupFolder, isOnOtherDisk } from "./backup-destinations.ts";
 import { generateRecoveryKey } from "./backup-file.ts";
 import type { BackupContext } from "./service.ts";
-import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 
 interface PlanInput extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | "keep">> {
   readonly password?: string;
@@ -40,8 +40,8 @@ export async function saveBackupPlan(
   const key = change.passphrase === undefined && !before ? generateRecoveryKey(context.random) : undefined;
   const passphrase = change.passphrase ?? key;
   const sealed: Partial<BackupSecrets> = defined({
-    passphrase: passphrase && secrets.seal(passphrase),
-    password: change.password === undefined ? undefined : secrets.seal(change.password),
+    passphrase: passphrase && secrets.encrypt(passphrase),
+    password: change.password === undefined ? undefined : secrets.encrypt(change.password),
   });
   const set = await accounting.execute({
     name: "set-nightly-backup",

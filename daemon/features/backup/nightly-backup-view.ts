@@ -1,14 +1,14 @@
 // Presents the plan of the nightly backup, and how the last one went.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Core } from "#core.ts";
 import {
-  backupDefaults,
   type BackupFailure,
+  backupDefaults,
   isBackupRunning,
   isOnOwnDisk,
-} from "../../domain/boxes/nightly-backup.ts";
-import { backupFailureFacts } from "../../words/backup-failure.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#domain/boxes/nightly-backup.ts";
+import { defined } from "#domain/defined.ts";
+import { type Language, say } from "#words/index.ts";
+import { backupFailureFacts } from "#words/problems/backup-failure.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
 
 export function buildNightlyBackupView({ accounting, clock }: Core, language: Language): NightlyBackupView {

@@ -3,28 +3,29 @@
 // stored.
 import { rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { type ClockTrust, isClockInDoubt } from "../../domain/boxes/clock-trust.ts";
-import { defined } from "../../domain/defined.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import type { BoxId } from "../../domain/ids.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Verifier } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { type ClockTrust, isClockInDoubt } from "#domain/boxes/clock-trust.ts";
 import {
   type BackupFile,
   backupDueSince,
   isOnOwnDisk,
   listExpiredBackups,
   type NightlyBackup,
-} from "../../domain/boxes/nightly-backup.ts";
-import { daysAgo } from "../../domain/people/personal-data-retention.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { forgetBackup } from "../privacy/index.ts";
+} from "#domain/boxes/nightly-backup.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { daysAgo } from "#domain/people/personal-data-retention.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { forgetBackup } from "#features/privacy/index.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isFault } from "#runtime/faults.ts";
+import { toSafeFileName } from "#runtime/outgoing/smb-client.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import {
   type BackupFolder,
   createLocalBackupFolder,
@@ -35,12 +36,11 @@ import {
 import type { BackupResult } from "./backup-file.ts";
 import { UnusableBackup } from "./flaw.ts";
 import { verifyBackup } from "./restore/verify-backup.ts";
-import type { Verifier } from "../../books/index.ts";
 
 export interface NightlyBackupsParts extends Pick<Core, "data" | "box" | "clock" | "log"> {
   readonly boxName: () => string;
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "unseal">;
+  readonly secrets: Pick<Secrets, "decrypt">;
   readonly backup: (file: string, passphrase: string) => Promise<BackupResult | Refusal>;
   /** Records a backup that has been stored successfully. `file` is its path, if it is on a local disk. */
   readonly record: (
@@ -100,7 +100,7 @@ export class NightlyBackups {
     const plan = accounting.query({ name: "nightly-backup" });
     const latest = plan?.files[0];
     if (!plan || !latest) return { problem: "disk-missing" };
-    const passphrase = secrets.unseal(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
+    const passphrase = secrets.decrypt(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
     if (passphrase === undefined) return { problem: "passphrase-lost" };
     const file = join(data, fetchedFileName);
     try {
@@ -186,7 +186,7 @@ export class NightlyBackups {
   async #write(plan: NightlyBackup): Promise<Omit<BackupFile, "box"> | FolderFailure> {
     const { data, accounting, secrets, backup, record, clock, boxName } = this.#parts;
     const at = clock.now();
-    const passphrase = secrets.unseal(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
+    const passphrase = secrets.decrypt(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
     if (passphrase === undefined) return { problem: "passphrase-lost" };
     const folder = this.#folderOf(plan);
     const problem = await folder.problem();
@@ -241,7 +241,7 @@ export class NightlyBackups {
     const isRemoved = (maker: BoxId): boolean =>
       accounting.query({ name: "boxes" }).some(({ id, removed }) => id === maker && removed !== undefined);
     if (!isShared(plan)) return createLocalBackupFolder({ plan, data, box, isRemoved });
-    const password = secrets.unseal(accounting.query({ name: "backup-secrets" })?.password ?? "") ?? "";
+    const password = secrets.decrypt(accounting.query({ name: "backup-secrets" })?.password ?? "") ?? "";
     return createSharedBackupFolder({ plan, password, box, clock });
   }
 }

@@ -1,12 +1,12 @@
 // Checks the administrator's password before a restore begins.
 
-import type { Actor } from "../../domain/access/actor.ts";
-import { asksApproval } from "../../domain/access/approval.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { programActorNames } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { ActSize } from "../../http/approvals/request-size.ts";
-import { accountControlFrom } from "../../state/feature-levels.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { asksApproval } from "#domain/access/approval.ts";
+import { programActorNames } from "#domain/access/role-permissions.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { ActSize } from "#http/approvals/request-size.ts";
+import { accountControlFrom } from "#state/feature-levels.ts";
 import type { BackupContext } from "./service.ts";
 
 /**

@@ -1,10 +1,10 @@
 // What the handlers of backups and restores need besides the shared services in `Core`.
 
 import type { Readable } from "node:stream";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { SignInService } from "../sign-in/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { SignInService } from "#features/sign-in/index.ts";
 import type { BackupResult } from "./backup-file.ts";
 import type { NightlyBackups } from "./nightly-backups.ts";
 import type { Restores } from "./uploaded-restore.ts";

@@ -1,11 +1,11 @@
 // Lets an observer go on without its voters. It backs up what it holds, restores that, and founds the cluster anew.
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { hasSiteProof, identifyProof } from "../../access/site-proof.ts";
-import type { Cluster } from "../../boxes/cluster.ts";
-import type { StartupCore } from "../../core.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { makeDirectory } from "../../runtime/files.ts";
+import { hasSiteProof, identifyProof } from "#access/site-proof.ts";
+import type { Cluster } from "#boxes/cluster.ts";
+import type { StartupCore } from "#core.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { makeDirectory } from "#runtime/files.ts";
 import { generateRecoveryKey } from "./backup-file.ts";
 import type { BackupWriter } from "./backups.ts";
 import { preparedDataFolderOf, restoreFolderOf } from "./restore/data-swap.ts";

@@ -2,20 +2,23 @@
 // folder and compared with the current data. A restart then replaces the current data with it.
 import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../accounting.ts";
-import type { Books, Keeper } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { RestoreDecision } from "../../start-up/restart-state.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { makeDirectory } from "../../runtime/files.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { saveErasedList } from "../privacy/index.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Books, Keeper } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { revenueAccount, suspenseAccount } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { saveErasedList } from "#features/privacy/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { makeDirectory } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import type { RestoreDecision } from "#start-up/restart-state.ts";
 import {
   type PreparedBackup,
   type RestoreState,
@@ -23,9 +26,6 @@ import {
   UnusableBackup,
 } from "./restore/restore.ts";
 import type { RestoreView } from "./routes/restore.ts";
-import { revenueAccount, suspenseAccount } from "../../domain/ids.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface RestoreParts extends Pick<Core, "data" | "box" | "random"> {
   readonly config: { readonly box: { readonly name: string } };

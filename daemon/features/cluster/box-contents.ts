@@ -1,15 +1,15 @@
 // Says what a thief has of a box: its secrets, its documents and the ledger, and whether its disk protects them.
-import type { Core, StartupCore } from "../../core.ts";
-import type { Theft } from "../../domain/access/secret-owner.ts";
-import { type BoxRecord, hasVoterData, type KeyPlace } from "../../domain/boxes/box.ts";
-import type { BoxContents } from "../../domain/boxes/cluster-view.ts";
-import { minuteMs } from "../../domain/time-units.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { theftsFrom } from "../../state/feature-levels.ts";
-import { listUnchangedSecrets } from "../../upkeep/secret-withdrawal.ts";
-import { listSiteSecrets, type SiteSecret } from "../../upkeep/site-secrets.ts";
-import { type Language, say } from "../../words/say.ts";
-import { describeSetting } from "../../http/change-settings.ts";
+import type { Core, StartupCore } from "#core.ts";
+import type { Theft } from "#domain/access/secret-owner.ts";
+import { type BoxRecord, hasVoterData, type KeyPlace } from "#domain/boxes/box.ts";
+import type { BoxContents } from "#domain/boxes/cluster-view.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { describeSetting } from "#http/change-settings.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { theftsFrom } from "#state/feature-levels.ts";
+import { listUnchangedSecrets } from "#upkeep/secret-withdrawal.ts";
+import { listSiteSecrets, type SiteSecret } from "#upkeep/site-secrets.ts";
+import { type Language, say } from "#words/say.ts";
 
 const listSecretsAt = (core: Core, box: BoxRecord): SiteSecret[] =>
   listSiteSecrets(core).filter(

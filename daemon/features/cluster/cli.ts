@@ -1,16 +1,7 @@
 // Commands `cluster`: the boxes that share one ledger.
-import { flattenLines } from "../../cli/context.ts";
-import {
-  amount,
-  type Answer,
-  command,
-  type Context,
-  type Lines,
-  noun,
-  text,
-  upload,
-} from "../../cli/declare.ts";
-import { formatSkippedInput } from "../../cli/list-files.ts";
+import { flattenLines } from "#cli/context.ts";
+import { type Answer, amount, type Context, command, type Lines, noun, text, upload } from "#cli/declare.ts";
+import { formatSkippedInput } from "#cli/list-files.ts";
 import { removalVerbs } from "./cli/removal.ts";
 import { formatClusterStatus, statusAfterRestart } from "./cli/status.ts";
 

@@ -1,9 +1,10 @@
 // Says in words who could print at a box if it were cut off now.
-import type { BoxForecast } from "../../state/cut-forecast.ts";
-import { formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { money } from "../../domain/money/money.ts";
-import { placeCharges } from "../../words/place-usage.ts";
+
+import { money } from "#domain/money/money.ts";
+import type { BoxForecast } from "#state/cut-forecast.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { placeCharges } from "#words/place-usage.ts";
 
 /** Names those who cannot print first. The amount of a few, such as administrators, would mislead. */
 export function describeForecast(language: Language, currency: string, forecast: BoxForecast): string {

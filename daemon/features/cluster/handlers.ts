@@ -1,31 +1,31 @@
 // The API handlers of the cluster feature.
-import { findPrecautions } from "../../boxes/precautions.ts";
-import type { Core } from "../../core.ts";
-import { findNamedBox } from "../../domain/boxes/box-names.ts";
-import type { BoxRecord } from "../../domain/boxes/box.ts";
-import { siteTitleOf } from "../../domain/boxes/precautions.ts";
-import { mayTakeOver } from "../../domain/boxes/cluster-view.ts";
-import { defined } from "../../domain/defined.ts";
-import type { HeldPayment } from "../../domain/money/held-payment.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { badInput, isRefusal, refuse } from "../../domain/refusal.ts";
-import { isObserver } from "../../http/change-settings.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../http/refused-rows.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import { findUnused } from "../../runtime/sheets/unused.ts";
-import { theftsFrom } from "../../state/feature-levels.ts";
-import { say } from "../../words/index.ts";
+import { findPrecautions } from "#boxes/precautions.ts";
+import type { Core } from "#core.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import { mayTakeOver } from "#domain/boxes/cluster-view.ts";
+import { siteTitleOf } from "#domain/boxes/precautions.ts";
+import { defined } from "#domain/defined.ts";
+import type { HeldPayment } from "#domain/money/held-payment.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { isObserver } from "#http/change-settings.ts";
+import type { Handlers } from "#http/handler.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "#http/refused-rows.ts";
+import { offlinePolicy } from "#offline/index.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
+import { theftsFrom } from "#state/feature-levels.ts";
+import { say } from "#words/index.ts";
 import { describeContents, inspectStolenBox } from "./box-contents.ts";
-import { listInvitations, parseInvitedBoxes } from "./invitation-list.ts";
-import type { routes } from "./routes.ts";
-import { type HeldPaymentView, maxListedPayments } from "./routes/held-payments.ts";
-import type { ClusterContext } from "./service.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { offlinePolicy } from "../../offline/index.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
 import { describeForecast } from "./forecast-sentence.ts";
+import { listInvitations, parseInvitedBoxes } from "./invitation-list.ts";
 import { buildJudgedView } from "./judged-view.ts";
+import { type HeldPaymentView, maxListedPayments } from "./routes/held-payments.ts";
+import type { routes } from "./routes.ts";
+import type { ClusterContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, ClusterContext> = {
   // The cluster: list its boxes and start the operations in `daemon/boxes/`, which log who requested

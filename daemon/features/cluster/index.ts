@@ -1,7 +1,7 @@
 // The API routes and commands for managing the cluster. The code that makes a box work as a cluster member is
 // in `daemon/boxes/`.
-import type { StartupCore } from "../../core.ts";
-import type { UpdatesService } from "../updates/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { UpdatesService } from "#features/updates/index.ts";
 import { startKeyPlaceReport } from "./box-contents.ts";
 import type { ClusterService } from "./service.ts";
 

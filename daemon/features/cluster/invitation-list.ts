@@ -1,12 +1,12 @@
 // Reads the names, locations and sites of the boxes to invite from the rows of a spreadsheet.
 
-import type { Cluster } from "../../boxes/cluster.ts";
-import type { InvitedBox } from "../../domain/boxes/join-token.ts";
-import { defined } from "../../domain/defined.ts";
-import { isName } from "../../domain/ids.ts";
-import { suggestUnusedName } from "../../domain/unused-name.ts";
-import { findFieldOf, isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import type { Cluster } from "#boxes/cluster.ts";
+import type { InvitedBox } from "#domain/boxes/join-token.ts";
+import { defined } from "#domain/defined.ts";
+import { isName } from "#domain/ids.ts";
+import { suggestUnusedName } from "#domain/unused-name.ts";
+import { findFieldOf, isTotalLabel, normalizeHeader } from "#runtime/sheets/cells.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   cellsOfField,
@@ -14,7 +14,7 @@ import {
   findHeaderRow,
   parseTableRows,
   type RefusedCell,
-} from "../../runtime/sheets/table.ts";
+} from "#runtime/sheets/table.ts";
 
 type BoxField = "name" | "place" | "site";
 

@@ -1,8 +1,8 @@
 // Adds what the findings say to the cluster's view, and to each box that has some of its own.
-import type { ClusterView } from "../../domain/boxes/cluster-view.ts";
-import { defined } from "../../domain/defined.ts";
-import { summarizeFindings } from "../../words/findings.ts";
-import type { Language } from "../../words/say.ts";
+import type { ClusterView } from "#domain/boxes/cluster-view.ts";
+import { defined } from "#domain/defined.ts";
+import { summarizeFindings } from "#words/problems/findings.ts";
+import type { Language } from "#words/say.ts";
 import type { ClusterService } from "./service.ts";
 
 export async function buildJudgedView(

@@ -1,10 +1,10 @@
 // All routes of cluster.
 import { clusterRoutes } from "./routes/cluster.ts";
+import { cutPlanRoutes } from "./routes/cut-plan.ts";
 import { heldPaymentRoutes } from "./routes/held-payments.ts";
 import { invitationRoutes } from "./routes/invitations.ts";
-import { cutPlanRoutes } from "./routes/cut-plan.ts";
 
-export type { ClusterBoxView, ClusterView } from "../../domain/boxes/cluster-view.ts";
+export type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
 
 export const routes = {
   ...clusterRoutes,

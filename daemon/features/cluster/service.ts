@@ -1,9 +1,9 @@
 // The dependencies that the cluster's API handlers need in addition to `Core`.
-import type { Cluster } from "../../boxes/cluster.ts";
-import type { Core } from "../../core.ts";
-import type { Language } from "../../words/say.ts";
-import type { BackupService } from "../backup/index.ts";
-import type { FindingView } from "../diagnosis/routes.ts";
+import type { Cluster } from "#boxes/cluster.ts";
+import type { Core } from "#core.ts";
+import type { BackupService } from "#features/backup/index.ts";
+import type { FindingView } from "#features/diagnosis/routes.ts";
+import type { Language } from "#words/say.ts";
 
 export interface ClusterService extends Pick<BackupService, "takeOver"> {
   readonly cluster: Cluster;

@@ -1,19 +1,15 @@
 // Decides which copier functions a user is still allowed to use, given their credit and quotas. Pages that
 // the user has made but not yet been charged for are deducted first. Pure.
-import type {
-  CopierFunction,
-  CopierService,
-  CopierTerms,
-  CopyObstacle,
-} from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Tally } from "../../domain/jobs/document.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { chooseOfferedSides, toCopySequence } from "../../domain/limits/offered-pages.ts";
-import type { OfferRoom } from "../../domain/limits/offer.ts";
-import type { QuotaUnit } from "../../domain/limits/quota.ts";
-import { measures, noUse, type QuotaUse } from "../../domain/limits/quota-usage.ts";
-import { sumBy } from "../../domain/sum.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { Tally } from "#domain/jobs/document.ts";
+import type { OfferRoom } from "#domain/limits/offer.ts";
+import { chooseOfferedSides, toCopySequence } from "#domain/limits/offered-pages.ts";
+import type { QuotaUnit } from "#domain/limits/quota.ts";
+import { measures, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { CopierFunction, CopierService, CopierTerms, CopyObstacle } from "#domain/printers/copier.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
 

@@ -1,17 +1,18 @@
 // Works out who made the pages counted between two readings of a copier's counters. If only one user can have
 // made them, they are attributed to that user. Otherwise they are listed for review. Pure.
+
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
 import {
   type CopierControl,
   type CopierReview,
   largeStepsOf,
   type TrialResult,
-} from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
+} from "#domain/printers/copier.ts";
+import { findLayoutByName } from "#printing/printers/snmp/makers/registry.ts";
 import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./copier-state-file.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import { addSides, type MadePages, pagesMadeBetween, type SizeRule } from "./made-pages.ts";
-import { findLayoutByName } from "../../printing/printers/snmp/makers/registry.ts";
 import {
   extendRunningSessions,
   filterCopyingSessions,

@@ -1,33 +1,28 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import {
-  choice,
   type Column,
-  command,
   type Context,
+  choice,
+  command,
   flag,
   noun,
   type Output,
   type Say,
   text,
   usageError,
-} from "../../cli/declare.ts";
-import { formatSkippedInput, readFileArgument } from "../../cli/list-files.ts";
-import { findNamedBox } from "../../domain/boxes/box-names.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import {
-  codeResets,
-  copierInterfaces,
-  counterFeatures,
-  type TrialPart,
-} from "../../domain/printers/copier.ts";
-import { isRefusal } from "../../domain/refusal.ts";
+} from "#cli/declare.ts";
+import { formatSkippedInput, readFileArgument } from "#cli/list-files.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   comparedParts,
   controlKeyOf,
   describeTrial,
   hasColorLock,
   listFurtherParts,
-} from "../../words/copier-trial.ts";
+} from "#words/printing/copier-trial.ts";
 import { panelCommands } from "./cli/panel.ts";
 import type { CopierView } from "./routes.ts";
 

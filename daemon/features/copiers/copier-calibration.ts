@@ -1,5 +1,8 @@
 // Calibrates a copier: the operator makes a few trial pages, and the box checks that they advance the right
 // counters and no others.
+
+import { defined } from "#domain/defined.ts";
+import { isLarge } from "#domain/jobs/paper/paper-size.ts";
 import {
   type CopierFunction,
   type CopierTrial,
@@ -9,11 +12,9 @@ import {
   type TrialPrice,
   type TrialResult,
   trialPrices,
-} from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import { isLarge } from "../../domain/jobs/paper-size.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+} from "#domain/printers/copier.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { type Counts, counterDelta, counterFeaturesOf } from "./counts.ts";
 import { sizeCounterDeltas } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";

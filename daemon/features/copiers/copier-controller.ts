@@ -1,12 +1,13 @@
 // Controls one copier that stands next to a terminal of this box. Polls the copier's counters, unlocks the
 // copier for the signed-in user, and records the pages made in the ledger.
-import type { Purse } from "../../domain/limits/purse.ts";
-import { type CopierFunction, controlOf, sheetsHeldBack } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { money } from "#domain/money/money.ts";
+import { type CopierFunction, controlOf, sheetsHeldBack } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
@@ -19,8 +20,8 @@ import {
   moveToRunOn,
   reportIfChanged,
   reportTotals,
-  standingOf,
   type StandingParts,
+  standingOf,
   termsOf,
 } from "./session-standing.ts";
 import { type ActiveSession, addBookedPages, type CopierUser } from "./session-totals.ts";

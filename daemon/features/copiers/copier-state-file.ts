@@ -1,15 +1,16 @@
 // The on-disk state of a copier: the last processed counters, recent sessions, and pages not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
-import type { Purse } from "../../domain/limits/purse.ts";
+
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { CopierReview } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId, UserId } from "../../domain/ids.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import { makeDirectory, replaceFile } from "../../runtime/files.ts";
-import { encodeInSteps } from "../../runtime/long-json.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { CopierReview } from "#domain/printers/copier.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { encodeInSteps } from "#runtime/formats/long-json.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages, Sides } from "./made-pages.ts";
 import type { CopierSession, Stall } from "./sessions.ts";
@@ -119,7 +120,7 @@ async function encodeRecord({ codes, ...rest }: StoredRecord): Promise<Buffer> {
 export class CopierFile {
   readonly #path: string;
   #record: CopierRecord;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   private constructor(path: string, record: CopierRecord) {
     this.#path = path;
@@ -149,7 +150,7 @@ export class CopierFile {
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
     const stored = toStored(this.#record);
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await makeDirectory(dirname(this.#path));
       await replaceFile(this.#path, await encodeRecord(stored));
     });

@@ -1,33 +1,26 @@
 // Runs a controller (`CopierPoint`) for each copier whose counters this box reads. A controller is restarted
 // when its copier's configuration changes.
-import type { StartupCore } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { isBudgetAccount, type Purse, payingAccount } from "../../domain/limits/purse.ts";
+
 import { join } from "node:path";
-import { type IoModule, openIoModule } from "../../../devices/index.ts";
-import type { Accounting } from "../../accounting.ts";
-import { controlOf, type Copier, type CopierTerms, sheetsHeldBack } from "../../domain/printers/copier.ts";
-import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
-import type {
-  AccountId,
-  BoxId,
-  CopierName,
-  JobId,
-  PrinterName,
-  TerminalName,
-  UserId,
-} from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { CopyTariff } from "../../domain/printers/copy-offer.ts";
-import { deviceOf } from "../../domain/printers/printing.ts";
-import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
-import { copyRecallsFrom } from "../../state/feature-levels.ts";
-import type { Query } from "../../state/queries.ts";
+import type { Accounting } from "#accounting.ts";
+import type { StartupCore } from "#core.ts";
+import { type IoModule, openIoModule } from "#devices/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { AccountId, BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isBudgetAccount, type Purse, payingAccount } from "#domain/limits/purse.ts";
+import { type Copier, type CopierTerms, controlOf, sheetsHeldBack } from "#domain/printers/copier.ts";
+import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import type { CopyTariff } from "#domain/printers/copy-offer.ts";
+import { deviceOf } from "#domain/printers/printing.ts";
+import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
+import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
+import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import { copyRecallsFrom } from "#state/feature-levels.ts";
+import type { Query } from "#state/queries.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
 import { CopierFile, type UnbookedPages } from "./copier-state-file.ts";
-import type { CopierMaker } from "../../printing/printers/snmp/makers/maker-interface.ts";
-import { findMakerByName } from "../../printing/printers/snmp/makers/registry.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import { withCounterReports } from "./meters/reporting.ts";

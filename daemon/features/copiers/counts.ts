@@ -1,7 +1,8 @@
 // A copier's counters, and the difference between two readings of them. Pure.
-import type { AnyCounter } from "../../domain/printers/counter-names.ts";
-import type { RowPapers } from "../../domain/printers/size-rows.ts";
-import type { CounterFeature } from "../../domain/printers/copier.ts";
+
+import type { CounterFeature } from "#domain/printers/copier.ts";
+import type { AnyCounter } from "#domain/printers/counter-names.ts";
+import type { RowPapers } from "#domain/printers/size-rows.ts";
 
 /** Counter values. A counter that the copier lacks is absent rather than 0. */
 export type Counts = Readonly<Partial<Record<AnyCounter, number>>> & {

@@ -1,13 +1,13 @@
 // Handlers that set up copiers, test their counters with real copies (trials) and import their counter files.
 
-import { type Copier, usesRunSettings } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CopierName } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import { copyRunsFrom } from "../../state/feature-levels.ts";
-import { say } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { CopierName } from "#domain/ids.ts";
+import { type Copier, usesRunSettings } from "#domain/printers/copier.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import { copyRunsFrom } from "#state/feature-levels.ts";
+import { say } from "#words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
 import type { CopierPoint } from "./copier-controller.ts";

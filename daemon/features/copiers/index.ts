@@ -1,11 +1,11 @@
 // Copiers beside terminals: their counters, their user codes, and tests of their counting with real copies.
 
-import type { StartupCore } from "../../core.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import { SnmpSession } from "../../printing/printers/snmp/session.ts";
-import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
-import type { Spool } from "../../printing/spool/spool.ts";
-import { say } from "../../words/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import { SnmpSession } from "#printing/printers/snmp/session.ts";
+import { deriveSnmpUser } from "#printing/printers/snmp/user.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import { say } from "#words/index.ts";
 import { Copiers, type CopiersParts } from "./copiers.ts";
 import type { PanelNeeds } from "./panel/panel-server.ts";
 import { Panels } from "./panel/panels.ts";

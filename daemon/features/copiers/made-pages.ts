@@ -1,16 +1,17 @@
 // Converts the change in a copier's counters into pages by function, colour and paper size. Pure.
+
+import { addToTally, type Tally } from "#domain/jobs/document.ts";
+import { isLarge } from "#domain/jobs/paper/paper-size.ts";
 import {
   type CopierService,
   type CountedSize,
   countedSizes,
   type LargeSteps,
-} from "../../domain/printers/copier.ts";
-import { addToTally, type Tally } from "../../domain/jobs/document.ts";
-import { isLarge } from "../../domain/jobs/paper-size.ts";
-import { compareDevices } from "../../domain/printers/device-identity.ts";
-import { paperOfRow, sizeRows } from "../../domain/printers/size-rows.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { type AnyCounter, counterNames } from "../../domain/printers/counter-names.ts";
+} from "#domain/printers/copier.ts";
+import { type AnyCounter, counterNames } from "#domain/printers/counter-names.ts";
+import { compareDevices } from "#domain/printers/device-identity.ts";
+import { paperOfRow, sizeRows } from "#domain/printers/size-rows.ts";
+import { sumBy } from "#domain/sum.ts";
 import { type CounterAlarm, type Counts, counterDelta, maxPagesBetweenReadings } from "./counts.ts";
 
 /** Numbers of printed page sides, in black and in colour. */

@@ -1,17 +1,17 @@
 // Books the pages that were counted at a copier in the ledger, each of them once.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { Copier, CopierService } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { copyRunsFrom } from "../../state/feature-levels.ts";
-import type { CopierSession } from "./sessions.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { Copier, CopierService } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { copyRunsFrom } from "#state/feature-levels.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
+import type { CopierSession } from "./sessions.ts";
 
 export interface PageBookingParts extends Pick<Core, "clock" | "random" | "log"> {
   readonly copier: Copier;

@@ -1,9 +1,9 @@
 // Resolves the copier profile (the way to read a make of copier's counters) that an administrator chose, by
 // name or by brand.
-import type { Core } from "../../core.ts";
-import type { Copier } from "../../domain/printers/copier.ts";
-import type { CopierName } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import type { CopierName } from "#domain/ids.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { copierProfiles, findCopierProfile } from "./profiles.ts";
 
 /**

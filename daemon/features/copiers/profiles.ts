@@ -1,6 +1,6 @@
 // Lists the copier profiles for every way of connecting a copier. For each profile, says what it can count
 // and how well that has been verified. Also computes this information for a single copier.
-import { defined } from "../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type Copier,
   type CopierInterface,
@@ -8,14 +8,10 @@ import {
   counterFeatures,
   largeStepsOf,
   type ProfileProof,
-} from "../../domain/printers/copier.ts";
+} from "#domain/printers/copier.ts";
+import type { CounterLayout } from "#printing/printers/snmp/makers/maker-interface.ts";
+import { copierMakers, findLayoutByName, findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
 import { codeMakers, findCodeMaker } from "./codes/registry.ts";
-import type { CounterLayout } from "../../printing/printers/snmp/makers/maker-interface.ts";
-import {
-  copierMakers,
-  findLayoutByName,
-  findMakerByName,
-} from "../../printing/printers/snmp/makers/registry.ts";
 import { coinBoxWirings } from "./meters/coin-box.ts";
 
 /** The evidence that a way of counting a copier's pages is correct, overall and for each kind of counter. */

@@ -1,5 +1,6 @@
 // API routes for copiers: setup, tests with real copies (trials), user codes and the demo's simulated panel.
 import { z } from "zod";
+import { type BoxId, type CopierName, namePattern } from "#domain/ids.ts";
 import {
   codeResets,
   copierControls,
@@ -9,10 +10,9 @@ import {
   profileProofs,
   trialParts,
   trialPrices,
-} from "../../domain/printers/copier.ts";
-import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
-import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
-import { refusedRow, unusedFields } from "../../http/schemas/list-files.ts";
+} from "#domain/printers/copier.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import {
   done,
   priceName,
@@ -21,7 +21,7 @@ import {
   terminalName,
   time,
   version,
-} from "../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { panelRoutes } from "./routes/panel.ts";
 
 export type { PanelView } from "./routes/panel.ts";

@@ -1,14 +1,15 @@
 // Runs one part of a copier's trial (a test of its counters with real copies) on the box that is connected to
 // it, and saves the result.
-import { type Copier, usesRunSettings } from "../../domain/printers/copier.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { checkOwn } from "../../http/operator-scope.ts";
-import { copyRunsFrom, fullCopierTrialFrom } from "../../state/feature-levels.ts";
+
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Copier, usesRunSettings } from "#domain/printers/copier.ts";
+import { toOwnHost } from "#domain/printers/metered-device.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { checkOwn } from "#http/operator-scope.ts";
+import { copyRunsFrom, fullCopierTrialFrom } from "#state/feature-levels.ts";
 import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";
 import type { CopierPoint } from "./copier-controller.ts";
 import type { CopiersContext } from "./service.ts";
-import { toOwnHost } from "../../domain/printers/metered-device.ts";
 
 interface TrialOptions extends Omit<TrialRequest, "clock"> {
   readonly by: Actor;

@@ -1,14 +1,14 @@
 // Tells the box that counts a copier about a scan that a terminal starts there. That box would otherwise
 // charge the scan to whoever has the copier's session.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { Copier } from "../../domain/printers/copier.ts";
-import type { BoxId, CopierName, TerminalName } from "../../domain/ids.ts";
-import { minuteMs } from "../../domain/time-units.ts";
-import type { DocumentPeers } from "../../printing/jobs/remote-documents.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
-import { scanNoticesFrom } from "../../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { BoxId, CopierName, TerminalName } from "#domain/ids.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { scanNoticesFrom } from "#state/feature-levels.ts";
 import type { Copiers } from "./copiers.ts";
 import { counterSupportOf } from "./profiles.ts";
 

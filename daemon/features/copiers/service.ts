@@ -1,9 +1,9 @@
 // The dependencies that the copier API handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
+import type { TrialLog } from "#printing/printers/recording/trial-log.ts";
 import type { Copiers } from "./copiers.ts";
 import type { Panels } from "./panel/panels.ts";
-import type { TrialLog } from "../../printing/printers/recording/trial-log.ts";
 
 export interface CopiersService {
   readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;

@@ -1,14 +1,14 @@
 // Finds the prices and limits of the user who is signed in at a copier, and tells them to the terminal.
-import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money/money.ts";
+import { defined } from "#domain/defined.ts";
+import type { CopierName, UserId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   type CopierFunction,
   type CopierSessionTotals,
   type CopierTerms,
   sheetsHeldBack,
-} from "../../domain/printers/copier.ts";
-import type { CopierName, UserId } from "../../domain/ids.ts";
-import type { Query } from "../../state/queries.ts";
+} from "#domain/printers/copier.ts";
+import type { Query } from "#state/queries.ts";
 import {
   computeShortfall,
   findCopyObstacle,

@@ -1,8 +1,9 @@
 // Adds up the pages and the price of the session that is open at a copier, for display at its terminal.
-import type { Purse } from "../../domain/limits/purse.ts";
-import type { CopierSessionTotals, CopierTerms } from "../../domain/printers/copier.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { type Money, money } from "../../domain/money/money.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { CopierSessionTotals, CopierTerms } from "#domain/printers/copier.ts";
 import { priceUnbookedPages } from "./allowed-functions.ts";
 import type { CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { addSides, type Sides } from "./made-pages.ts";

@@ -1,6 +1,7 @@
 // Works out which user session at a copier can have made the pages counted between two readings. Pure.
-import type { Purse } from "../../domain/limits/purse.ts";
-import type { UserId } from "../../domain/ids.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
 
 export interface CopierSession {
   readonly user: UserId;

@@ -1,13 +1,13 @@
 // Keeps money reserved for the session at a copier: for the pages that are not booked yet, and the next few.
-import { defined } from "../../domain/defined.ts";
-import { mapUse, noUse, type QuotaUse } from "../../domain/limits/quota-usage.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { sliceLifetimeMs } from "../../domain/money/copier-slice.ts";
-import { money, zero } from "../../domain/money/money.ts";
-import type { CopierTerms } from "../../domain/printers/copier.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
-import type { Command } from "../../state/commands.ts";
-import { copierSlicesFrom, copyRunsFrom } from "../../state/feature-levels.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { mapUse, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
+import { sliceLifetimeMs } from "#domain/money/copier-slice.ts";
+import { money, zero } from "#domain/money/money.ts";
+import type { CopierTerms } from "#domain/printers/copier.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { Command } from "#state/commands.ts";
+import { copierSlicesFrom, copyRunsFrom } from "#state/feature-levels.ts";
 import { priceUnbookedPages, sumQuotaUse } from "./allowed-functions.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import type { PageBookingParts } from "./page-booking.ts";
@@ -55,7 +55,7 @@ function sumOfferedPages(terms: CopierTerms, unbooked: readonly UnbookedPages[])
 
 export class SliceKeeper {
   readonly #parts: PageBookingParts;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #wanted: Slice | undefined;
   #sent: Slice | undefined;
   #sentAt = 0;
@@ -69,12 +69,12 @@ export class SliceKeeper {
   /** Never rejects. The lock must not wait for it, since a voter may be slow to answer. */
   keep(slice: Slice | undefined): Promise<void> {
     this.#wanted = slice;
-    return this.#inTurn(() => this.#update());
+    return this.#enqueue(() => this.#update());
   }
 
   /** Frees a user's credit, also of a slice that was reserved before the box restarted. */
   free(user: UserId): Promise<void> {
-    return this.#inTurn(() => this.#send({ user, purse: "credit", amount: zero, made: zero }));
+    return this.#enqueue(() => this.#send({ user, purse: "credit", amount: zero, made: zero }));
   }
 
   async #update(): Promise<void> {

@@ -1,5 +1,5 @@
 // Tells from a copier's own status, which is read with its counters, whether a run may be waiting to go on.
-import type { PrinterState } from "../../printing/printers/snmp/mib.ts";
+import type { PrinterState } from "#printing/printers/snmp/mib.ts";
 import type { Counts } from "./counts.ts";
 
 const mereWarnings = new Set(["media-low", "toner-low", "output-area-almost-full"]);

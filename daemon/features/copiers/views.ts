@@ -1,10 +1,10 @@
 // Presents copiers, and a person's own copier code.
-import type { Core } from "../../core.ts";
-import { type Copier, controlOf } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
-import { copierCodeOf } from "../../printing/printers/copier-codes.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { markIfShared } from "#http/operator-scope.ts";
+import { copierCodeOf } from "#printing/printers/copier-codes.ts";
 import { findCodeMaker } from "./codes/registry.ts";
 import { counterSupportOf } from "./profiles.ts";
 import type { CopierView } from "./routes.ts";

@@ -1,6 +1,6 @@
 // French texts for copiers at terminals.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import { panel } from "./words/panel.fr.ts";
 import type { copiers as english } from "./words.en.ts";
 

@@ -1,20 +1,20 @@
 // Lists and corrects ledger rows that were booked wrongly.
 
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, RowId } from "#domain/ids.ts";
 import {
   type BookMistake,
   buildBookCorrection,
   isCorrectable,
   maxCorrectionsAtOnce,
-} from "../../domain/money/book-mistakes.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId, RowId } from "../../domain/ids.ts";
-import type { Actor, JobRow, MoneyRow } from "../../domain/money/ledger.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { userNameOf } from "../../http/person-names.ts";
+} from "#domain/money/book-mistakes.ts";
+import type { Actor, JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { userNameOf } from "#http/person-names.ts";
+import { type Language, say } from "#words/say.ts";
 import type { MistakeView } from "./routes/book-mistakes.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { type Language, say } from "../../words/say.ts";
 
 /** Finds a row that moved money, or one that ended a job. */
 function findFaultyRow(books: Core["books"], id: string): MoneyRow | JobRow | undefined {

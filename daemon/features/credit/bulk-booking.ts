@@ -1,13 +1,13 @@
 // Records one amount on the account of each person in a list. Used for paying out credit and for settling
 // debts.
-import type { Core } from "../../core.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { sumMoney } from "../../http/approvals/request-size.ts";
-import { noSuchUser } from "../../http/find-user.ts";
-import type { Language } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumMoney } from "#http/approvals/request-size.ts";
+import { noSuchUser } from "#http/find-user.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 interface BulkRequest {
   /**

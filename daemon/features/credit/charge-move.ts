@@ -1,14 +1,14 @@
 // Moves the charge of an ended job to another payer.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type JobId, refundCommandId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { type Money, zero } from "../../domain/money/money.ts";
-import { listPriceOfCharge, movedChargeId, payerOfCharge } from "../../domain/money/moved-charge.ts";
-import { type Purse, payingAccount } from "../../domain/limits/purse.ts";
-import { orderOfCharge } from "../../domain/money/refund-amount.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { rehearse } from "../../http/previews.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, refundCommandId } from "#domain/ids.ts";
+import { type Purse, payingAccount } from "#domain/limits/purse.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Money, zero } from "#domain/money/money.ts";
+import { listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
+import { orderOfCharge } from "#domain/money/refund-amount.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { rehearse } from "#http/previews.ts";
 import { chargesOfJob, type JobCharge, listChargeHistory } from "./job-refund-lookup.ts";
 import type { MovedChargeView } from "./routes/refunds.ts";
 

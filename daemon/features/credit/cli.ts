@@ -1,4 +1,6 @@
 // All commands of credit.
+
+export { creditOptions } from "./cli/credit-options.ts";
 export { debtCommands } from "./cli/debts.ts";
 export { grantCommands } from "./cli/grants.ts";
 export { ledgerCommands } from "./cli/ledger.ts";
@@ -6,4 +8,3 @@ export { payOutCommands } from "./cli/pay-outs.ts";
 export { refundCommands } from "./cli/refund-requests.ts";
 export { moneyCommands } from "./cli/top-ups.ts";
 export { transferCommand } from "./cli/transfers.ts";
-export { creditOptions } from "./cli/credit-options.ts";

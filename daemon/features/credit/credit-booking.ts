@@ -1,13 +1,13 @@
 // Books credit by its origin (taken, offered or carried over), and undoes such a booking. Lists, guests and
 // gifts all go through here, so that none of them books a gift as a payment.
-import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { dateAt, firstDayOfNextSpan } from "../../domain/calendar.ts";
-import { type CreditOrigin, defaultLastDay } from "../../domain/money/credit-origin.ts";
-import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { dateAt, firstDayOfNextSpan } from "#domain/calendar.ts";
+import { type CommandId, type UserId, undoIdOf } from "#domain/ids.ts";
+import { type CreditOrigin, defaultLastDay } from "#domain/money/credit-origin.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /** How to book credit. Without an origin it is a correction of the user's own money. */
 export type CreditTerms = { readonly origin?: Exclude<CreditOrigin, "offered"> } | GiftTerms;

@@ -1,13 +1,13 @@
 // Breaks a user's credit down into own money, debt and free credit, and phrases the reasons shown in their
 // account statement.
-import { firstDayOfPreviousSpan } from "../../domain/calendar.ts";
-import { type MoneyRow, movementOfRow } from "../../domain/money/ledger.ts";
-import type { PersonCredit } from "../../state/queries/money/credit.ts";
-import { type Language, say } from "../../words/index.ts";
-import { suspenseAccount } from "../../domain/ids.ts";
-import { describeStoredReason } from "../../words/stored-reason.ts";
-import { purposeOf } from "../../domain/money/credit-origin.ts";
-import { creditOf, type UsableAmount } from "../../domain/money/account.ts";
+import { firstDayOfPreviousSpan } from "#domain/calendar.ts";
+import { suspenseAccount } from "#domain/ids.ts";
+import { creditOf, type UsableAmount } from "#domain/money/account.ts";
+import { purposeOf } from "#domain/money/credit-origin.ts";
+import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import type { PersonCredit } from "#state/queries/money/credit.ts";
+import { type Language, say } from "#words/index.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
 
 /**
  * Returns the reason to show for a money movement in the ledger. That is the reason that somebody typed, or

@@ -1,14 +1,14 @@
 // Searches the ledger for movements of money.
 
-import type { Entry } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
-import { defined } from "../../domain/defined.ts";
-import type { MoneyRow } from "../../domain/money/ledger.ts";
-import type { Call } from "../../http/handler.ts";
-import { userNameOf } from "../../http/person-names.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
-import { foldForSearch, type Language } from "../../words/index.ts";
+import type { Entry } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { Call } from "#http/handler.ts";
+import { userNameOf } from "#http/person-names.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { foldForSearch, type Language } from "#words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { EntryView, entryRoutes } from "./routes/entries.ts";
 import { actorName, namesInRow } from "./statement-view.ts";

@@ -1,13 +1,13 @@
 // Offers the same credit to several people at once: a selection, or all members of a group or department.
-import type { Core } from "../../core.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
-import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
-import { rehearse } from "../../http/previews.ts";
-import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
+import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
+import { rehearse } from "#http/previews.ts";
+import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { bookCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
 import type { Gift, GiftCost, GiftOrder, GiftResult, GiftReversal } from "./routes/gifts.ts";
 

@@ -1,14 +1,14 @@
 // Computes how much money a request adds to recurring grants, to decide whether the request needs approval.
 
-import type { Core } from "../../core.ts";
-import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/money/grant-plan.ts";
-import type { Membership } from "../../domain/people/group-nesting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import type { User } from "../../domain/people/user.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { findGrantPlan, type GrantPlan, yearlyAmount } from "#domain/money/grant-plan.ts";
+import { money } from "#domain/money/money.ts";
+import type { Membership } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { sumBy } from "#domain/sum.ts";
+import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
 
 /**
  * Computes the yearly total of a group's new recurring free credit (regular grant), to decide whether the

@@ -1,10 +1,10 @@
 // Books recurring grants of free credit, and their expiry, on a timer so that the ledger stays up to date.
 // This is needed for users who have not printed or paid since the grant or expiry fell due.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
 interface DueGrantsParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;

@@ -1,16 +1,16 @@
 // Gives free credit to a user, and keeps the plans that give it regularly to a group.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { dateAt, firstDayOfNextSpan } from "../../domain/calendar.ts";
-import { defaultLastDay } from "../../domain/money/credit-origin.ts";
-import type { GrantPlan, GrantPlans } from "../../domain/money/grant-plan.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { dateAt, firstDayOfNextSpan } from "#domain/calendar.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
+import type { GrantPlan, GrantPlans } from "#domain/money/grant-plan.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import { bookCredit } from "./credit-booking.ts";
 import type { GrantPlanView, grantRoutes } from "./routes/grants.ts";
 

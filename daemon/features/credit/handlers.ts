@@ -1,10 +1,11 @@
 // The API handlers of the credit feature.
-import { defined } from "../../domain/defined.ts";
-import type { VatRule } from "../../domain/money/vat.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { userCreditSize } from "../../http/approvals/request-size.ts";
-import { withActiveOrClosedUser, withCurrentOrFormerUser, withUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
+import { defined } from "#domain/defined.ts";
+import type { VatRule } from "#domain/money/vat.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { userCreditSize } from "#http/approvals/request-size.ts";
+import { previewId } from "#http/bulk-actions.ts";
+import { withActiveOrClosedUser, withCurrentOrFormerUser, withUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
 import {
   chooseMistakes,
   correctMistakes,
@@ -14,7 +15,6 @@ import {
   toMistakeView,
 } from "./book-mistakes.ts";
 import { bookForEach, sumBookings } from "./bulk-booking.ts";
-import { previewId } from "../../http/bulk-actions.ts";
 import { searchEntries } from "./entry-search.ts";
 import { measureGift, offerGift, priceGift, takeBackGift } from "./gifts.ts";
 import { measureGrantRaise } from "./grant-approval-size.ts";
@@ -29,14 +29,14 @@ import {
   toMyRequestView,
   toRequestView,
 } from "./refund-requests.ts";
-import type { routes } from "./routes.ts";
 import type { DebtorView } from "./routes/debts.ts";
+import type { routes } from "./routes.ts";
 import { readStatementPage } from "./statement-page.ts";
+import { clearSuspense, showSuspense } from "./suspense.ts";
 import { takeBackTopUps } from "./top-up-reversal.ts";
 import { transferCredit } from "./transfers.ts";
 import { sumVatByMonth } from "./vat-months.ts";
 import { buildYearArchive } from "./yearly-ledger-archive.ts";
-import { clearSuspense, showSuspense } from "./suspense.ts";
 
 /** Maximum number of debtors listed. Smaller debts appear as the larger ones are settled. */
 const maxListed = 1_000;

@@ -1,8 +1,9 @@
 // The credit feature: the ledger, top-ups, grants, refunds, pay-outs, transfers and debts. Its API handlers
 // need only the shared services in `Core`.
-import type { StartupCore } from "../../core.ts";
+import type { StartupCore } from "#core.ts";
 import { startBookingDueGrants } from "./grant-timer.ts";
 
+export { measureMove, moveCharge, tryMove } from "./charge-move.ts";
 export {
   bookCredit,
   type CreditTerms,
@@ -10,7 +11,6 @@ export {
   type SiteTime,
   undoCredit,
 } from "./credit-booking.ts";
-export { measureMove, moveCharge, tryMove } from "./charge-move.ts";
 export { buildCreditBreakdown, describeMovementReason } from "./credit-breakdown-view.ts";
 export { measureGroupJoin } from "./grant-approval-size.ts";
 export { handlers } from "./handlers.ts";

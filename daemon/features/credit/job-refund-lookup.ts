@@ -1,11 +1,11 @@
 // Finds the charges of an ended job with their refunds, and refunds one of them.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type JobId, type ReservationId, refundCommandId, rowId } from "../../domain/ids.ts";
-import type { Actor, JobRow, MoneyRow } from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import { listPriceOfCharge, movedChargeId, payerOfCharge } from "../../domain/money/moved-charge.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
+import type { Actor, JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   chargeIdOf,
@@ -14,9 +14,9 @@ import {
   type Refundable,
   refundableOf,
   refundedPages,
-} from "../../domain/money/refund-amount.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
+} from "#domain/money/refund-amount.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { JobMoney } from "./routes/refunds.ts";
 
 export interface JobCharge extends ChargeRows {

@@ -1,10 +1,10 @@
 // Lists the people who left and still have credit of their own.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
 import type { LeaverView } from "./routes/pay-outs.ts";
 
 function describeLeaver({ accounting }: Core, id: UserId): LeaverView[] {

@@ -1,11 +1,11 @@
 // Reports wrongly booked ledger rows as findings of `quoin doctor`.
 
-import type { Core } from "../../core.ts";
-import { type BookMistake, isCorrectable } from "../../domain/money/book-mistakes.ts";
-import { money } from "../../domain/money/money.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { formatMoney } from "../../words/format.ts";
-import type { Language } from "../../words/say.ts";
+import type { Core } from "#core.ts";
+import { type BookMistake, isCorrectable } from "#domain/money/book-mistakes.ts";
+import { money } from "#domain/money/money.ts";
+import { isFault } from "#runtime/faults.ts";
+import { formatMoney } from "#words/format.ts";
+import type { Language } from "#words/say.ts";
 import { sumDebits, sumVat } from "./book-mistakes.ts";
 
 interface MistakeFinding {

@@ -1,17 +1,17 @@
 // Presents a charge or a top-up as a receipt for its user.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type RowId, userAccount } from "../../domain/ids.ts";
-import { chargeIdOf } from "../../domain/money/refund-amount.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { byNameOf } from "../../http/person-names.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type RowId, userAccount } from "#domain/ids.ts";
+import { chargeIdOf } from "#domain/money/refund-amount.ts";
+import { suspendedAmountOf } from "#domain/money/suspense.ts";
+import { listVat, mergeVat } from "#domain/money/vat.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { byNameOf } from "#http/person-names.ts";
 import { refundRowOf } from "./job-refund-lookup.ts";
 import type { ReceiptView } from "./routes/receipts.ts";
 import { jobDetailsOf } from "./statement-view.ts";
-import { listVat, mergeVat } from "../../domain/money/vat.ts";
-import { suspendedAmountOf } from "../../domain/money/suspense.ts";
 
 /** Returns the receipt for a ledger row. Refuses if that row does not concern the user's own account. */
 export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refusal {

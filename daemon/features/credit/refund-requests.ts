@@ -1,13 +1,13 @@
 // Refund requests from users: finds the charge that a request concerns, and applies an operator's decision.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId, ReservationId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { orderOfCharge, priceOfPages } from "../../domain/money/refund-amount.ts";
-import type { RefundRequest } from "../../domain/money/refund-request.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, ReservationId, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { orderOfCharge, priceOfPages } from "#domain/money/refund-amount.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { chargesOfJob, withCurrentPayer } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";
 

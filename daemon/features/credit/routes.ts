@@ -8,10 +8,10 @@ import { ledgerRoutes } from "./routes/ledger.ts";
 import { payOutRoutes } from "./routes/pay-outs.ts";
 import { receiptRoutes } from "./routes/receipts.ts";
 import { refundRequestRoutes } from "./routes/refund-requests.ts";
+import { suspenseRoutes } from "./routes/suspense.ts";
 import { topUpRoutes } from "./routes/top-ups.ts";
 import { transferRoutes } from "./routes/transfers.ts";
 import { vatRuleRoutes } from "./routes/vat-rule.ts";
-import { suspenseRoutes } from "./routes/suspense.ts";
 
 export { creditParts, lastDay } from "./routes/grants.ts";
 export { statementRow, verification } from "./routes/ledger.ts";

@@ -1,9 +1,9 @@
 // Reads one page of a user's statement, for an operator.
-import type { Core } from "../../core.ts";
-import { type RowId, userAccount } from "../../domain/ids.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { type RowId, userAccount } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Call } from "#http/handler.ts";
+import type { Language } from "#words/index.ts";
 import type { ledgerRoutes, StatementRow } from "./routes/ledger.ts";
 import { actorName, jobDetailsOf, toStatementRows } from "./statement-view.ts";
 

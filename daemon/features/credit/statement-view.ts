@@ -1,12 +1,12 @@
 // Presents rows of the ledger as the statement of one account.
 
-import type { Core } from "../../core.ts";
-import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
-import { defined } from "../../domain/defined.ts";
-import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
-import { type MoneyRow, movementOfRow } from "../../domain/money/ledger.ts";
-import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { AccountId, BoxId, JobId } from "#domain/ids.ts";
+import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
+import { type MoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { byNameOf, findNameByLogin } from "#http/person-names.ts";
+import type { Language } from "#words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { StatementRow } from "./routes/ledger.ts";
 import { transferArrow } from "./transfers.ts";

@@ -1,16 +1,16 @@
 // Shows the suspense account to an administrator, and clears its rows.
-import type { SuspendedRow } from "../../books/suspense.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { budgetOwnerOf, type Purse } from "../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { Call } from "../../http/handler.ts";
+import type { SuspendedRow } from "#books/searches/suspense.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { rowId } from "#domain/ids.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { movementOfRow } from "#domain/money/ledger.ts";
+import { clearingIdOf } from "#domain/money/suspense.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import type { Call } from "#http/handler.ts";
+import type { Command } from "#state/commands.ts";
 import type { SuspendedRowView, suspenseRoutes } from "./routes/suspense.ts";
-import { clearingIdOf } from "../../domain/money/suspense.ts";
-import { rowId } from "../../domain/ids.ts";
-import { movementOfRow } from "../../domain/money/ledger.ts";
-import type { Command } from "../../state/commands.ts";
 
 const maxListed = 200;
 

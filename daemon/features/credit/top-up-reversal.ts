@@ -1,13 +1,13 @@
 // Undoes payments that an operator has just booked by mistake, so that they leave the takings and the VAT too.
-import type { Core } from "../../core.ts";
-import { type CommandId, requestCommandId, rowId, type UserId, undoIdOf } from "../../domain/ids.ts";
-import { movementOfRow } from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
-import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
-import type { Command } from "../../state/commands.ts";
-import { creditOriginsFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import { type CommandId, requestCommandId, rowId, type UserId, undoIdOf } from "#domain/ids.ts";
+import { movementOfRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
+import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import type { Command } from "#state/commands.ts";
+import { creditOriginsFrom } from "#state/feature-levels.ts";
 import type { TopUpReversal } from "./routes/top-ups.ts";
 
 /** Takes back what the caller's own request with this idempotency key booked for the users. */

@@ -1,13 +1,13 @@
 // Transfers credit from one user to another.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { noSuchUser } from "../../http/find-user.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { noSuchUser } from "#http/find-user.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { transferRoutes } from "./routes/transfers.ts";
 
 type TransferRequest = Call<(typeof transferRoutes)["POST /api/v1/me/transfers"]>["body"];

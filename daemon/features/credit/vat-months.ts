@@ -1,10 +1,10 @@
 // Sums the VAT of a year by month and rate.
 
-import type { Core } from "../../core.ts";
-import type { MoneyRow } from "../../domain/money/ledger.ts";
-import { addVat, listVat, type VatTotal } from "../../domain/money/vat.ts";
-import { findDayStart } from "../../runtime/days.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { addVat, listVat, type VatTotal } from "#domain/money/vat.ts";
+import { findDayStart } from "#runtime/days.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { VatMonthView } from "./routes/receipts.ts";
 
 const twoDigits = (n: number): string => String(n).padStart(2, "0");

@@ -5,8 +5,8 @@ import { grants } from "./words/grants.en.ts";
 import { origins } from "./words/origins.en.ts";
 import { payOuts } from "./words/pay-outs.en.ts";
 import { refundRequests } from "./words/refund-requests.en.ts";
-import { transfers } from "./words/transfers.en.ts";
 import { suspense } from "./words/suspense.en.ts";
+import { transfers } from "./words/transfers.en.ts";
 
 export const words = {
   ...chargeMoves,

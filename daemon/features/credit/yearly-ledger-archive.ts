@@ -5,13 +5,13 @@
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";
-import type { ArchiveRow } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { findDayStart } from "../../runtime/days.ts";
-import { finishInTurns, inTurns } from "../../runtime/event-loop.ts";
-import { buildTarHeader, tarEnd, tarPadding } from "../../runtime/tar.ts";
+import type { ArchiveRow } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { findDayStart } from "#runtime/days.ts";
+import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
+import { buildTarHeader, tarEnd, tarPadding } from "#runtime/formats/tar.ts";
 
 export async function buildYearArchive(
   { accounting, books, zone, clock, config }: Core,

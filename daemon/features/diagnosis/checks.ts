@@ -1,21 +1,28 @@
 // Runs this box's checks. A new finding gets its check in one of the lists here, and is then a task and a gauge; at
 // the level `needs` also a mail and a failing `quoin doctor`.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { printerTitles } from "../../http/printer-titles.ts";
-import type { Key } from "../../words/en.ts";
-import { fill, isKey, type Language } from "../../words/say.ts";
-import { mistakeFindings } from "../credit/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { mistakeFindings } from "#features/credit/index.ts";
+import { printerTitles } from "#http/printer-titles.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import type { Key } from "#words/en.ts";
+import { fill, isKey, type Language } from "#words/say.ts";
 import { checkAbsentBoxes, checkReturnedBoxes } from "./findings/boxes.ts";
+import {
+  checkFaultTolerance,
+  checkOtherClocks,
+  checkPrecautions,
+  checkTerminals,
+} from "./findings/cluster.ts";
 import {
   checkBackups,
   checkConsistency,
   checkDamagedFiles,
   checkDiskEncryption,
-  checkUsbStart,
   checkHaltedBoxes,
   checkRestore,
   checkStoreSize,
+  checkUsbStart,
 } from "./findings/data.ts";
 import type { FindingFacts } from "./findings/finding.ts";
 import {
@@ -59,22 +66,15 @@ import {
   checkPrinters,
   checkQueues,
   checkReviews,
-  checkUnexplainedPages,
   checkSnmpSecrets,
+  checkUnexplainedPages,
 } from "./findings/printing.ts";
+import { checkLibrary, checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
 import { checkExposedSecrets, checkSharedSettings, checkZone } from "./findings/settings.ts";
 import { checkLostSecrets, checkTakeovers } from "./findings/takeover.ts";
 import { checkLastUpdate, checkRollout } from "./findings/updates.ts";
-import {
-  checkFaultTolerance,
-  checkOtherClocks,
-  checkPrecautions,
-  checkTerminals,
-} from "./findings/cluster.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { checkLibrary, checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
 
 type Check = () => Iterable<FindingFacts> | Promise<Iterable<FindingFacts>>;
 

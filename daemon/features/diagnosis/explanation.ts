@@ -1,5 +1,5 @@
 // Says what to do about a finding, to somebody who has no command line.
-import { fill, isKey, type Language, say } from "../../words/say.ts";
+import { fill, isKey, type Language, say } from "#words/say.ts";
 import type { FindingView } from "./routes.ts";
 
 const shellCommand = /\b(quoin|apt|np[mx]|chmod|\w+ctl) [a-z]| --?[a-z]/;

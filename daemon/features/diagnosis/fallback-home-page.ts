@@ -1,9 +1,9 @@
 // Renders the fallback home page of a box whose web pages are not built. The page shows the box's address and
 // the next three setup commands. It has no scripts or external images.
-import type { Core } from "../../core.ts";
-import { printAddress } from "../../runtime/addresses.ts";
-import type { Key } from "../../words/en.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
+import type { Key } from "#words/en.ts";
+import { type Language, say } from "#words/index.ts";
 import type { BoxStatus } from "./status.ts";
 
 type Step = readonly [what: Extract<Key, `home.next.${string}`>, command: string];

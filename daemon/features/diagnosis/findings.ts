@@ -1,17 +1,17 @@
 // The one list of findings: those of the site, of this box and of every other box. The console, the command line
 // and the metrics all read it. The checks are listed in `checks.ts`.
-import type { BoxRecord } from "../../domain/boxes/box.ts";
-import { defined } from "../../domain/defined.ts";
-import { minuteMs } from "../../domain/time-units.ts";
-import { type Language, say } from "../../words/say.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { toFullLanguage } from "#words/index.ts";
+import { type Language, say } from "#words/say.ts";
 import { checkBox, checkSite, searchForAdvice, toFindingViews } from "./checks.ts";
 import { nameBoxes } from "./findings/cluster.ts";
 import { identifyFinding, parseFindingId } from "./findings/finding.ts";
+import { sortByGravity } from "./gravity.ts";
 import { listBoxesToAsk } from "./other-boxes.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
-import { sortByGravity } from "./gravity.ts";
-import { toFullLanguage } from "../../words/index.ts";
 
 /** A site with more of any of these is large. */
 const smallSite = { people: 2_000, printers: 50, otherBoxes: 10 };

@@ -1,8 +1,12 @@
 // The API handlers of the diagnosis feature.
-import own from "../../../package.json" with { type: "json" };
-import type { Handlers } from "../../http/handler.ts";
-import { printAddress } from "../../runtime/addresses.ts";
-import { nodeVersion } from "../../runtime/machine.ts";
+
+import { describeTestResult, testNameOfBoxes, testPublicAddress } from "#features/network/index.ts";
+import type { Handlers } from "#http/handler.ts";
+import own from "#package.json" with { type: "json" };
+import { nodeVersion } from "#runtime/machine.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
+import { listDestinationViews } from "./connections/destinations.ts";
+import { testAuthority, testProxy } from "./connections/web-trials.ts";
 import { readDiskSpace } from "./disk-space.ts";
 import { listFindings } from "./findings.ts";
 import { findLogLines, readLogPage } from "./log-search.ts";
@@ -10,12 +14,9 @@ import { listInstalledPackages } from "./packages.ts";
 import type { routes } from "./routes.ts";
 import type { DiagnosisContext } from "./service.ts";
 import { listServices, listUnusedServices, testService } from "./services/service-list.ts";
+import { listHiddenTabs } from "./services/tabs.ts";
 import { buildStatusView } from "./status-view.ts";
 import { packDiagnostics } from "./support-bundle.ts";
-import { listHiddenTabs } from "./services/tabs.ts";
-import { describeTestResult, testNameOfBoxes, testPublicAddress } from "../network/index.ts";
-import { listDestinationViews } from "./connections/destinations.ts";
-import { testAuthority, testProxy } from "./connections/web-trials.ts";
 
 export const handlers: Handlers<typeof routes, DiagnosisContext> = {
   // What runs on this box, and which packages it is made of.

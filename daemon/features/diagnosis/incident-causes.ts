@@ -1,5 +1,5 @@
 // Says which findings follow from another, so that one cause sends one mail. All of them stay in the list.
-import type { BoxId, PrinterName } from "../../domain/ids.ts";
+import type { BoxId, PrinterName } from "#domain/ids.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 

@@ -1,6 +1,6 @@
 // Says which findings are incidents, and how one ends. That its finding is gone does not show that it was solved.
-import type { PrinterName } from "../../domain/ids.ts";
-import { minuteMs } from "../../domain/time-units.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import { maxNamesShown, parseFindingId } from "./findings/finding.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";

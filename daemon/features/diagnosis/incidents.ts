@@ -1,10 +1,11 @@
 // Records this box's urgent findings as incidents. The notifications feature then reports them by mail.
-import { type IncidentTexts, isIncidentMailDue } from "../../domain/reports/mail-queue.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { sharedFindingsFrom } from "../../state/feature-levels.ts";
-import { type Language, languages, say } from "../../words/index.ts";
+import { type IncidentTexts, isIncidentMailDue } from "#domain/reports/mail-queue.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { sharedFindingsFrom } from "#state/feature-levels.ts";
+import { type Language, languages, say } from "#words/index.ts";
 import { checkBox, checkSite } from "./checks.ts";
+import { explainFinding } from "./explanation.ts";
 import { nameBoxes } from "./findings/cluster.ts";
 import { identifyFinding, parseFindingId } from "./findings/finding.ts";
 import { hasOtherCause, listLostTogether } from "./incident-causes.ts";
@@ -12,7 +13,6 @@ import { isIncident, judgeEnding, topicOf } from "./incident-ending.ts";
 import { dropUnsentOutageMail, mailEndOfOutage, mailOutage, readMailedOutage } from "./outage-mail.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
-import { explainFinding } from "./explanation.ts";
 
 const checkIntervalMs = 30_000;
 /** How long a change must last before it is reported. */

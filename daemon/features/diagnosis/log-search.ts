@@ -1,8 +1,8 @@
 // Searches the log files.
 import type { z } from "zod";
-import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
-import { parseLogLine } from "../../runtime/log-line.ts";
-import { stripUrlCredentials } from "../../runtime/log.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { parseLogLine } from "#runtime/logs/log-line.ts";
 import type { LogLine, logRoutes } from "./routes/log.ts";
 import type { DiagnosisContext } from "./service.ts";
 

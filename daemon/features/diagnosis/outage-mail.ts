@@ -2,11 +2,11 @@
 // other choose one of them to send it.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { BoxRecord } from "../../domain/boxes/box.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { languages, say } from "../../words/index.ts";
-import { formatDate } from "../../words/format.ts";
-import { sendMailOrder } from "../notifications/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { sendMailOrder } from "#features/notifications/index.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { formatDate } from "#words/format.ts";
+import { languages, say } from "#words/index.ts";
 import { nameBoxes } from "./findings/cluster.ts";
 import { type BoxReport, listBoxesToAsk } from "./other-boxes.ts";
 import type { DiagnosisContext } from "./service.ts";

@@ -1,7 +1,7 @@
 // Lists the packages that are installed with the box, with their licences.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { packagesFolder } from "../../runtime/installation.ts";
+import { packagesFolder } from "#runtime/installation.ts";
 import type { PackageView } from "./routes/about.ts";
 
 /** Limit on the packages that are read, several times the number that a box has. */

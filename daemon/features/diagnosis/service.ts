@@ -1,26 +1,26 @@
 // The dependencies that the findings and the handlers of the diagnosis need in addition to `Core`.
 
-import type { Cluster } from "../../boxes/cluster.ts";
-import type { RaftProgress } from "../../boxes/engine.ts";
-import type { Core, StartupCore } from "../../core.ts";
-import type { BoxLog } from "../../runtime/box-log.ts";
-import type { BackupService } from "../backup/index.ts";
-import type { CopiersService } from "../copiers/index.ts";
-import type { DirectoriesService } from "../directories/index.ts";
-import type { NetworkService } from "../network/index.ts";
-import type { PaymentsService } from "../payments/index.ts";
-import type { PeopleService } from "../people/index.ts";
-import type { PrintersService } from "../printers/index.ts";
-import type { ScansService } from "../scans/index.ts";
-import type { SessionService, SignInService } from "../sign-in/index.ts";
-import type { TerminalsService } from "../terminals/index.ts";
-import type { UpdatesService } from "../updates/index.ts";
-import type { TestResults } from "./services/test-results.ts";
-import type { BoxStatus } from "./status.ts";
-import type { RecentResults } from "../../runtime/recent-results.ts";
+import type { Cluster } from "#boxes/cluster.ts";
+import type { RaftProgress } from "#boxes/engine.ts";
+import type { Core, StartupCore } from "#core.ts";
+import type { BackupService } from "#features/backup/index.ts";
+import type { CopiersService } from "#features/copiers/index.ts";
+import type { DirectoriesService } from "#features/directories/index.ts";
+import type { NetworkService } from "#features/network/index.ts";
+import type { PaymentsService } from "#features/payments/index.ts";
+import type { PeopleService } from "#features/people/index.ts";
+import type { PrintersService } from "#features/printers/index.ts";
+import type { ScansService } from "#features/scans/index.ts";
+import type { SessionService, SignInService } from "#features/sign-in/index.ts";
+import type { TerminalsService } from "#features/terminals/index.ts";
+import type { UpdatesService } from "#features/updates/index.ts";
+import type { BoxLog } from "#runtime/logs/box-log.ts";
+import type { RecentResults } from "#runtime/recent-results.ts";
 import type { FindingFacts } from "./findings/finding.ts";
 import type { OtherBoxes } from "./other-boxes.ts";
 import type { FindingView } from "./routes/status.ts";
+import type { TestResults } from "./services/test-results.ts";
+import type { BoxStatus } from "./status.ts";
 
 export interface DiagnosisService
   extends SessionService,

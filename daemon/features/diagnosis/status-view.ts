@@ -1,11 +1,12 @@
 // The status of the box as the API shows it.
-import type { OperatorScope } from "../../state/queries/query-table.ts";
-import type { DiagnosisContext } from "./service.ts";
-import type { Core } from "../../core.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import { printAddress } from "../../runtime/addresses.ts";
-import { toClockView } from "../network/index.ts";
+
+import type { Core } from "#core.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { toClockView } from "#features/network/index.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
+import type { OperatorScope } from "#state/queries/query-table.ts";
 import type { StatusView } from "./routes/status.ts";
+import type { DiagnosisContext } from "./service.ts";
 import type { BoxStatus } from "./status.ts";
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */

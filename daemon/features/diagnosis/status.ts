@@ -1,20 +1,20 @@
 // Status of the box, for its status page, metrics and doctor.
 
-import type { Accounting } from "../../accounting.ts";
-import type { Books, Keeper, Verifier } from "../../books/index.ts";
-import type { ClockTrust } from "../../domain/boxes/clock-trust.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import type { PrinterCondition, PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import type { Spool } from "../../printing/spool/spool.ts";
-import type { LoopWatch } from "../../runtime/loop-watch.ts";
-import { memoryBytes } from "../../runtime/memory.ts";
-import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "../../runtime/sandbox.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { DeviceCondition } from "../terminals/index.ts";
-import type { SelfTestState } from "../updates/index.ts";
-import { readFreeMemory } from "../../runtime/free-memory.ts";
-import type { OpenLedger, RepairStage } from "../../books/ledger-reader.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Books, Keeper, Verifier } from "#books/index.ts";
+import type { OpenLedger, RepairStage } from "#books/ledger-reader.ts";
+import type { ClockTrust } from "#domain/boxes/clock-trust.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { DeviceCondition } from "#features/terminals/index.ts";
+import type { SelfTestState } from "#features/updates/index.ts";
+import type { PrinterCondition, PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { readFreeMemory } from "#runtime/free-memory.ts";
+import type { LoopWatch } from "#runtime/loop-watch.ts";
+import { memoryBytes } from "#runtime/memory.ts";
+import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "#runtime/sandbox.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };

@@ -3,18 +3,18 @@
 
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import type { Core } from "../../core.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { stripUrlCredentials } from "../../runtime/log.ts";
-import { describeMachine } from "../../runtime/machine.ts";
-import { buildTar } from "../../runtime/tar.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { buildSettingView } from "#features/settings/index.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { buildTar } from "#runtime/formats/tar.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { describeMachine } from "#runtime/machine.ts";
+import type { Language } from "#words/index.ts";
 import { listFindings } from "./findings.ts";
-import type { DiagnosisContext } from "./service.ts";
-import { buildSettingView } from "../settings/index.ts";
-import { buildStatusView } from "./status-view.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
 import { type DiagnosticFiles, listBoxesToAsk } from "./other-boxes.ts";
+import type { DiagnosisContext } from "./service.ts";
+import { buildStatusView } from "./status-view.ts";
 
 const compress = promisify(gzip);
 /**

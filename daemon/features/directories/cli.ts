@@ -1,17 +1,17 @@
 // Commands `sources`: the directories and list files from which users are synchronised.
 import {
+  type Context,
   choice,
   command,
-  type Context,
   dryRunOption,
   noun,
   type Output,
   text,
   upload,
-} from "../../cli/declare.ts";
-import { creditOrigins } from "../../domain/money/credit-origin.ts";
-import { readingOptions } from "../lists/cli.ts";
-import { mentionUnaskedActivities } from "../people/cli.ts";
+} from "#cli/declare.ts";
+import { creditOrigins } from "#domain/money/credit-origin.ts";
+import { readingOptions } from "#features/lists/cli.ts";
+import { mentionUnaskedActivities } from "#features/people/cli.ts";
 import { cloudVerbs } from "./cli/cloud-sources.ts";
 import { addDirectoryVerb } from "./cli/ldap-sources.ts";
 import { scimVerb } from "./cli/scim-sources.ts";

@@ -1,7 +1,7 @@
 // Warns before a source's secret for Microsoft Entra ID, or its client certificate for LDAP, expires.
-import type { Accounting } from "../../accounting.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { judgeSecretEnd } from "../../domain/access/secret-expiry.ts";
+import type { Accounting } from "#accounting.ts";
+import { judgeSecretEnd } from "#domain/access/secret-expiry.ts";
+import { dateAt } from "#domain/calendar.ts";
 import { findCertificateEnd } from "./sources/client-certificate.ts";
 import { type CloudOptions, cloudOptions } from "./sources/clouds/cloud-settings.ts";
 

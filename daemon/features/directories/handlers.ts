@@ -1,7 +1,9 @@
 // The API handlers of the directories feature.
-import { directoryPresets } from "../../domain/people/person-fields.ts";
-import { isRefusal, notFound, refuse } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
+
+import { isSecretElsewhere } from "#access/record-secrets.ts";
+import { directoryPresets } from "#domain/people/person-fields.ts";
+import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
 import type { routes } from "./routes.ts";
 import { scimAttributes } from "./scim/scim-settings.ts";
 import { createScimToken, samplePushed } from "./scim/scim-setup.ts";
@@ -20,7 +22,6 @@ import { presetValues } from "./sources/ldap-settings.ts";
 import { measureListedCredit, measureUploadedList } from "./sources/listed-credit.ts";
 import { isSourceProblem } from "./sources/source-problem.ts";
 import { runUploadedList } from "./sources/uploaded-list.ts";
-import { isSecretElsewhere } from "../../access/record-secrets.ts";
 
 export const handlers: Handlers<typeof routes, DirectoriesContext> = {
   // The token of a SCIM source, and what it has received.

@@ -1,15 +1,15 @@
 // Keeps people in step with their sources: LDAP, Microsoft, Google, SCIM, and lists that are read again.
 
 import { join } from "node:path";
-import type { StartupCore } from "../../core.ts";
-import type { StartedLists } from "../lists/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { StartedLists } from "#features/lists/index.ts";
 import { ScimUpkeep } from "./scim/scim-upkeep.ts";
 import type { DirectoriesService } from "./service.ts";
 import { SourceRuns } from "./sources/sync-runner.ts";
 
+export { listEndingSecrets } from "./cloud-findings.ts";
 export { handlers } from "./handlers.ts";
 export { createPasswordDirectories } from "./ldap-password-check.ts";
-export { listEndingSecrets } from "./cloud-findings.ts";
 export { eraseFromPushed } from "./scim/scim-erasure.ts";
 export { listPushedAbout } from "./scim/scim-reader.ts";
 export { addScimServer } from "./scim/scim-server.ts";

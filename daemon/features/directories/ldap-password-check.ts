@@ -1,18 +1,18 @@
 // Checks a user's password against the directories that they are synchronised from.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { Source } from "../../domain/people/user-source.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { PasswordDirectories, PasswordVerdict } from "../sign-in/index.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import type { PasswordDirectories, PasswordVerdict } from "#features/sign-in/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { FailedServers } from "./sources/ldap-connection.ts";
 import { directoryOptions } from "./sources/ldap-settings.ts";
 import { accountProblemOf, isSourceProblem } from "./sources/source-problem.ts";
-import { unsealSource } from "./sources/source-secrets.ts";
+import { decryptSource } from "./sources/source-secrets.ts";
 
 interface DirectoryCheckParts extends Pick<Core, "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query">;
-  readonly secrets: Pick<Secrets, "unseal">;
+  readonly secrets: Pick<Secrets, "decrypt">;
 }
 
 /** An unresponsive directory is skipped for this long, so that not every sign-in waits for its timeout. */
@@ -43,7 +43,7 @@ export const createPasswordDirectories = ({
     const options = directoryOptions.safeParse(source.options).data;
     if (source.kind !== "directory" || !options) return "none";
     if (silent.has(source.name)) return "away";
-    const { password: readerPassword, clientKey } = unsealSource({ accounting, secrets }, source);
+    const { password: readerPassword, clientKey } = decryptSource({ accounting, secrets }, source);
     const { checkDirectoryPassword } = await import("./sources/ldap-connection.ts");
     const entry = await checkDirectoryPassword(
       options,

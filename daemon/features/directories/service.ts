@@ -1,7 +1,7 @@
 // The dependencies that the directory handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { NetworkService } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import type { NetworkService } from "#features/network/index.ts";
 import type { ScimUpkeep } from "./scim/scim-upkeep.ts";
 import type { SourceRuns } from "./sources/sync-runner.ts";
 

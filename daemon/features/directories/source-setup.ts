@@ -1,25 +1,26 @@
 // Saves the settings of user sources, and tests those of a directory.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { SourceName } from "../../domain/ids.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Source } from "../../domain/people/user-source.ts";
-import type { Call } from "../../http/handler.ts";
-import { listKeysFrom } from "../../state/feature-levels.ts";
-import { choiceToStore } from "../lists/index.ts";
-import type { sourceRoutes } from "./routes/sources.ts";
+
+import { isSecretElsewhere } from "#access/record-secrets.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { maySendSourceSecret, refuseWithoutSecret } from "#domain/access/secret-destination.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { choiceToStore } from "#features/lists/index.ts";
+import type { Call } from "#http/handler.ts";
+import { listKeysFrom } from "#state/feature-levels.ts";
 import { withCertificateEnd } from "./cloud-findings.ts";
+import type { sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
-import { maySendSourceSecret, refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 import { isKeyOf } from "./sources/client-certificate.ts";
+import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
 import { listServers } from "./sources/ldap-servers.ts";
 import { type DirectoryOptions, directoryOptions } from "./sources/ldap-settings.ts";
-import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
-import { isSourceProblem, type SourceProblem } from "./sources/source-problem.ts";
-import { unsealSource } from "./sources/source-secrets.ts";
 import { hasReadingOptions, type ListOptions } from "./sources/list-options.ts";
-import { isSecretElsewhere } from "../../access/record-secrets.ts";
+import { isSourceProblem, type SourceProblem } from "./sources/source-problem.ts";
+import { decryptSource } from "./sources/source-secrets.ts";
 
 type SourceChange = Call<(typeof sourceRoutes)["PUT /api/v1/sources/{source}"]>["body"];
 type TrialRequest = Call<(typeof sourceRoutes)["POST /api/v1/sources/trial"]>["body"];
@@ -46,7 +47,7 @@ export async function saveSource(
     return refuse("bad-input", { field: "directory" });
   const unusable = checkClientCertificate(
     directory ?? (options ? undefined : directoryOptions.safeParse(before?.options).data),
-    clientKey ?? (before && unsealSource(context, before).clientKey),
+    clientKey ?? (before && decryptSource(context, before).clientKey),
   );
   if (unusable) return unusable;
   return context.accounting.execute({
@@ -57,8 +58,8 @@ export async function saveSource(
       kind,
       ...rest,
       ...(options ? { options } : {}),
-      ...sealPassword(context, password),
-      ...(clientKey ? { sealedKey: context.secrets.seal(clientKey) } : {}),
+      ...encryptPassword(context, password),
+      ...(clientKey ? { sealedKey: context.secrets.encrypt(clientKey) } : {}),
     },
     ...defined({ version }),
   });
@@ -78,8 +79,8 @@ export const checkListOptions = ({ accounting }: Core, options: Partial<ListOpti
     ? refuse("upgrade-under-way")
     : undefined;
 
-const sealPassword = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
-  password === undefined ? {} : { secret: password === "" ? "" : secrets.seal(password) };
+const encryptPassword = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
+  password === undefined ? {} : { secret: password === "" ? "" : secrets.encrypt(password) };
 
 /**
  * Reads a sample of a directory or a cloud. If no password is given, the one stored for the source is used, but only at
@@ -93,7 +94,7 @@ export async function tryDirectory(
   if (!options || (directory && cloud)) return refuse("bad-input", { field: "directory" });
   const saved = context.accounting.query({ name: "source", source: source as SourceName });
   if (saved && password === undefined && isSecretElsewhere(context, saved)) return refuse("box-observes");
-  const kept = saved && unsealSource(context, saved);
+  const kept = saved && decryptSource(context, saved);
   const keptKey = directory?.clientCertificate === undefined ? undefined : kept?.clientKey;
   if (saved && !maySendSourceSecret(saved.options, options)) {
     if (password === undefined && saved.secret !== undefined) return refuseWithoutSecret("password");
@@ -110,7 +111,7 @@ export async function trySavedSource(
   context: Pick<DirectoriesContext, "sources" | "secrets" | "accounting">,
   source: Source,
 ): Promise<SourceProblem | undefined> {
-  const { password, clientKey } = unsealSource(context, source);
+  const { password, clientKey } = decryptSource(context, source);
   const options = (source.kind === "cloud" ? cloudOptions : directoryOptions).parse(source.options);
   const sample = await context.sources.try(options, password, clientKey);
   return isSourceProblem(sample) ? sample : sample.failures?.[0];

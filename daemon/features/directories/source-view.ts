@@ -1,12 +1,13 @@
 // Builds the API's views of user sources (directories and list files), their synchronisation runs and their
 // problems.
 
-import { defined } from "../../domain/defined.ts";
-import type { Source, SourceRun } from "../../domain/people/user-source.ts";
-import { describeOtherSheets, describeUnused } from "../../http/refused-rows.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { UnusedParts } from "../../runtime/sheets/unused.ts";
-import { type Language, say } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { Source, SourceRun } from "#domain/people/user-source.ts";
+import { describeOtherSheets, describeUnused } from "#http/refused-rows.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import type { UnusedParts } from "#runtime/sheets/unused.ts";
+import { type Language, say } from "#words/index.ts";
+import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import { buildScimView } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
@@ -22,7 +23,6 @@ import {
   sourceProblems,
 } from "./sources/source-problem.ts";
 import type { RunPreview } from "./sources/sync-runner.ts";
-import { describeFeatureProblem } from "../../words/connection-failure.ts";
 
 const maxNames = 100;
 const maxRefusedRows = 1_000;

@@ -1,14 +1,14 @@
 // Claims a new box for its first administrator.
 
-import { hashChosenPassword } from "../../runtime/chosen-password.ts";
-import { openNetworks } from "../../domain/access/place-networks.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { changeSettings } from "../../http/change-settings.ts";
-import type { Call } from "../../http/handler.ts";
-import { uuidv7 } from "../../runtime/random.ts";
+import { openNetworks } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { changeSettings } from "#http/change-settings.ts";
+import type { Call } from "#http/handler.ts";
+import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { setupRoutes } from "./routes/setup.ts";
 import type { FirstRunContext } from "./service.ts";
 

@@ -1,15 +1,15 @@
 // Works out which first steps are done, and which groups the first run creates.
-import type { Core } from "../../core.ts";
-import { controlOf } from "../../domain/printers/copier.ts";
-import { type FirstStep, firstStepsOf } from "../../domain/boxes/first-steps.ts";
-import { includesGroup } from "../../domain/people/group-nesting.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import { type Language, languages, sayAt } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
+import { type FirstStep, firstStepsOf } from "#domain/boxes/first-steps.ts";
+import { placeKinds } from "#domain/boxes/place-kind.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import { controlOf } from "#domain/printers/copier.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { type Language, languages, sayAt } from "#words/index.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import type { FirstStepView, SchoolView } from "./routes/first-run.ts";
 import type { FirstRunContext } from "./service.ts";
-import { kindOf, vocabularyOf } from "../../domain/boxes/establishment.ts";
-import { placeKinds } from "../../domain/boxes/place-kind.ts";
-import { placeCharges } from "../../words/place-usage.ts";
 
 export async function listFirstSteps(context: FirstRunContext): Promise<FirstStepView[]> {
   const { accounting, books, mailer, config } = context;

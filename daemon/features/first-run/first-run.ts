@@ -2,8 +2,8 @@
 // The wizard starts when the box gets its first administrator, and never after a backup is restored.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { LoginKeeper } from "../../domain/people/erasure.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import type { LoginKeeper } from "#domain/people/erasure.ts";
+import { replaceFile } from "#runtime/files.ts";
 
 /**
  * The places at which the wizard can resume, in order. The console shows `network` as a part of `place`, and

@@ -1,10 +1,10 @@
 // The terminal that the first-run wizard sets up next to the first printer.
 
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Caller } from "../../http/handler.ts";
-import { addTerminalDevice } from "../terminals/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, TerminalName } from "#domain/ids.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { addTerminalDevice } from "#features/terminals/index.ts";
+import type { Caller } from "#http/handler.ts";
 import type { FirstRunContext } from "./service.ts";
 
 /**

@@ -1,9 +1,9 @@
 // A new box: its first administrator, the wizard, and the checklist of first steps.
-import type { StartupCore } from "../../core.ts";
-import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
+import type { StartupCore } from "#core.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { openFirstRun } from "./first-run.ts";
-import { openSetup } from "./setup-code.ts";
 import type { FirstRunService } from "./service.ts";
+import { openSetup } from "./setup-code.ts";
 
 export { handlers } from "./handlers.ts";
 export type { FirstRunService } from "./service.ts";

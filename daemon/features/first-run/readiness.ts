@@ -1,11 +1,11 @@
 // Says who can print and who cannot, for the last step of the first run.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { findSlipObstacle } from "../../domain/people/slip.ts";
-import { keepsPasswords } from "../../domain/people/user-source.ts";
-import { maxActTargets } from "../../http/schemas/bulk-actions.ts";
-import { finishInTurns, flatMapInTurns } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { findSlipObstacle } from "#domain/people/slip.ts";
+import { keepsPasswords } from "#domain/people/user-source.ts";
+import { maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { finishInTurns, flatMapInTurns } from "#runtime/event-loop.ts";
 import type { ReadinessView, SchoolView } from "./routes/first-run.ts";
 
 export async function describeReadiness(

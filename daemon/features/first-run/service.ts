@@ -1,8 +1,8 @@
 // What the handlers of the first run need in addition to `Core`.
-import type { Core } from "../../core.ts";
-import type { DiagnosisService } from "../diagnosis/index.ts";
-import type { JobsService } from "../jobs/index.ts";
-import type { SessionService } from "../sign-in/index.ts";
+import type { Core } from "#core.ts";
+import type { DiagnosisService } from "#features/diagnosis/index.ts";
+import type { JobsService } from "#features/jobs/index.ts";
+import type { SessionService } from "#features/sign-in/index.ts";
 import type { FirstRun } from "./first-run.ts";
 import type { Setup } from "./setup-code.ts";
 

@@ -1,17 +1,18 @@
 // Guards the creation of the first administrator with a setup code that only someone at the box can read. The
 // code works once. Its use is recorded in the replicated state, so the box still counts as set up after a
 // backup is restored.
-import type { Core } from "../../core.ts";
-import { normalizeCode } from "../../domain/access/recovery-code.ts";
-import { addressGroupOf } from "../../runtime/address-group.ts";
+
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import { drawReadableCode } from "../../runtime/random.ts";
-import { isSameSecret } from "../../runtime/same-secret.ts";
+import { type AttemptParts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Core } from "#core.ts";
+import { normalizeCode } from "#domain/access/recovery-code.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
+import { drawReadableCode } from "#runtime/random.ts";
 
 export interface Setup {
   /** Says whether the box has no administrator yet. */

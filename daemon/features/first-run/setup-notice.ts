@@ -1,7 +1,7 @@
 // The notice on the machine's own screen: where the box is found, and how to claim it.
 
-import { type Language, say } from "../../words/index.ts";
-import { replaceUrlHost } from "../network/index.ts";
+import { replaceUrlHost } from "#features/network/index.ts";
+import { type Language, say } from "#words/index.ts";
 import type { FirstRunContext } from "./service.ts";
 
 /** The text that the box shows on its own monitor. */

@@ -1,8 +1,8 @@
 // Submits the test print of the first-run wizard.
 
-import type { Job } from "../../domain/jobs/job.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { type Language, say } from "#words/index.ts";
 import type { FirstRunContext } from "./service.ts";
 
 /** Puts the test document into the default queue, as a job of the user with this login. */

@@ -1,6 +1,6 @@
 // French texts for a new box's setup assistant.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { firstRun as english } from "./words.en.ts";
 
 export const firstRun: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // API handler for the tasks on the console's home page.
-import type { Handlers } from "../../http/handler.ts";
+import type { Handlers } from "#http/handler.ts";
 import { readInbox } from "./inbox.ts";
 import type { routes } from "./routes.ts";
 import type { HomeContext } from "./service.ts";

@@ -1,19 +1,25 @@
 // Collects an operator's tasks for the home page. The operator sees a task only if they have the permission
 // to act on it, and only within the sites and departments where they have that permission. Auditors also read of
 // missing cash, and directors of leases that end.
-import { isAwaitingApproval } from "../../domain/access/approval.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import { hasPermission, type Permission } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import { restrictToScope } from "../../http/operator-scope.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import type { Language } from "../../words/say.ts";
-import { listEndingLeases } from "../leases/index.ts";
-import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
-import { listOpenShortages } from "../tills/index.ts";
-import { explainFinding, isGrave, isLargeSite, largeSiteCacheMs, listFindings } from "../diagnosis/index.ts";
+import { isAwaitingApproval } from "#domain/access/approval.ts";
+import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import {
+  explainFinding,
+  isGrave,
+  isLargeSite,
+  largeSiteCacheMs,
+  listFindings,
+} from "#features/diagnosis/index.ts";
+import type { FindingView } from "#features/diagnosis/routes.ts";
+import { listEndingLeases } from "#features/leases/index.ts";
+import { countWaitingJobs, listCurrentAlerts } from "#features/printers/index.ts";
+import { listOpenShortages } from "#features/tills/index.ts";
+import { restrictToScope } from "#http/operator-scope.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/say.ts";
 import type { InboxQuery, InboxView, TaskView } from "./routes.ts";
-import type { FindingView } from "../diagnosis/routes.ts";
 import type { HomeContext } from "./service.ts";
 
 const maxTasksOfKind = 25;

@@ -1,6 +1,7 @@
 // The tasks on the console's home page.
-import { RecentResults } from "../../runtime/recent-results.ts";
-import type { DiagnosisService } from "../diagnosis/index.ts";
+
+import type { DiagnosisService } from "#features/diagnosis/index.ts";
+import { RecentResults } from "#runtime/recent-results.ts";
 import type { HomeService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";

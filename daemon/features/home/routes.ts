@@ -1,11 +1,11 @@
 // Route that lists the signed-in operator's tasks for the console's home page.
 import { z } from "zod";
-import { obstacles } from "../../domain/limits/print-terms.ts";
-import { defineRoutes } from "../../http/route.ts";
-import { moneyOut, queryBoolean, time } from "../../http/schemas/shapes.ts";
-import { leaseEnd } from "../leases/routes.ts";
-import { currentAlert } from "../printers/routes.ts";
-import { finding } from "../diagnosis/routes.ts";
+import { obstacles } from "#domain/limits/print-terms.ts";
+import { finding } from "#features/diagnosis/routes.ts";
+import { leaseEnd } from "#features/leases/routes.ts";
+import { currentAlert } from "#features/printers/routes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
 
 const task = z
   .discriminatedUnion("kind", [

@@ -1,11 +1,11 @@
 // Lists and creates API keys.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { type ApiKey, keyPrefix, keyStateOf, makerOf } from "../../domain/access/api-key.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import { userNameOf } from "../../http/person-names.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { type ApiKey, keyPrefix, keyStateOf, makerOf } from "#domain/access/api-key.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { userNameOf } from "#http/person-names.ts";
 import type { ApiKeyView, apiKeyRoutes } from "./routes/api-keys.ts";
 
 export const listApiKeys = ({ accounting }: Core): ApiKey[] =>

@@ -1,16 +1,16 @@
 // Measures changes of the approval rule, and presents the rule and the operations that it holds back.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import {
   type ApprovalRule,
   approvalTimeoutMs,
   isAwaitingApproval,
   isLooserApprovalRule,
   type LargeAct,
-} from "../../domain/access/approval.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ActSize } from "../../http/approvals/request-size.ts";
-import type { Call } from "../../http/handler.ts";
-import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
+} from "#domain/access/approval.ts";
+import { defined } from "#domain/defined.ts";
+import type { ActSize } from "#http/approvals/request-size.ts";
+import type { Call } from "#http/handler.ts";
+import { byNameOf, findNameByLogin } from "#http/person-names.ts";
 import type { approvalRoutes, LargeActView } from "./routes/approvals.ts";
 
 type RuleRequest = Call<(typeof approvalRoutes)["PUT /api/v1/approvals"]>["body"];

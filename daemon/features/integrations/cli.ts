@@ -1,19 +1,19 @@
 // Commands `api-key`, `webhook` and `approval`.
 import {
-  amount,
   type Answer,
-  command,
+  amount,
   type Context,
+  command,
   type Lines,
   noun,
   type Say,
   text,
   usageError,
-} from "../../cli/declare.ts";
-import { splitList } from "../../cli/input.ts";
-import { untilOption } from "../../cli/until.ts";
-import { keyScopes } from "../../domain/access/api-key.ts";
-import { webhookTopics } from "../../domain/reports/webhook.ts";
+} from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { untilOption } from "#cli/until.ts";
+import { keyScopes } from "#domain/access/api-key.ts";
+import { webhookTopics } from "#domain/reports/webhook.ts";
 import type { WebhookView } from "./routes/webhooks.ts";
 
 /** Keys that open the API to other programs. */

@@ -1,18 +1,18 @@
 // The API handlers of the integrations feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Webhook } from "../../domain/reports/webhook.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { stripUrlCredentials } from "../../runtime/log.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Webhook } from "#domain/reports/webhook.ts";
+import type { Handlers } from "#http/handler.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import type { Language } from "#words/index.ts";
+import { explainConnectionInline } from "#words/problems/connection-failure.ts";
 import { buildApiKeyView, createApiKey, listApiKeys } from "./api-keys.ts";
 import { buildApprovalView, measureRuleChange, toRuleView } from "./approvals.ts";
-import type { routes } from "./routes.ts";
 import type { WebhookView } from "./routes/webhooks.ts";
+import type { routes } from "./routes.ts";
 import type { IntegrationsContext } from "./service.ts";
 import { createWebhook, sendWebhookNow } from "./webhooks/setup.ts";
-import { explainConnectionInline } from "../../words/connection-failure.ts";
 import type { WebhookAnswer } from "./webhooks/signed-request.ts";
-import type { Language } from "../../words/index.ts";
 
 export const handlers: Handlers<typeof routes, IntegrationsContext> = {
   // Create, list, take over and revoke API keys.

@@ -1,5 +1,5 @@
 // Integrations with other programs: API keys and webhooks; and the rule for approvals.
-import type { StartupCore } from "../../core.ts";
+import type { StartupCore } from "#core.ts";
 import type { IntegrationsService } from "./service.ts";
 import { WebhookDeliveries } from "./webhooks/deliveries.ts";
 import { createWebhookClient, findReceiverProblem } from "./webhooks/signed-request.ts";

@@ -1,6 +1,6 @@
 // The dependencies that the API key, webhook and approval handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import type { PostWebhook } from "./webhooks/signed-request.ts";
 
 export interface IntegrationsService {

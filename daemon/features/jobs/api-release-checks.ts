@@ -1,23 +1,23 @@
 // The rules for releasing a held job for printing through the API: who may release which job, from where, and
 // what is reserved.
 
-import type { Core } from "../../core.ts";
-import { networkAllows } from "../../domain/access/place-networks.ts";
-import { defined } from "../../domain/defined.ts";
-import { isShareable } from "../../domain/jobs/delegation.ts";
-import type { CommandId, JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import type { Purse } from "../../domain/limits/purse.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
-import type { User } from "../../domain/people/user.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { Call } from "../../http/handler.ts";
-import { isOnSite } from "../../http/on-site.ts";
-import { printerDisplayName } from "../../http/printer-titles.ts";
-import { isValidPresenceCode } from "../terminals/index.ts";
+import type { Core } from "#core.ts";
+import { networkAllows } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, JobId, PrinterName } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { isShareable } from "#domain/jobs/delegation.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { isValidPresenceCode } from "#features/terminals/index.ts";
+import type { Call } from "#http/handler.ts";
+import { isOnSite } from "#http/on-site.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
 import { findLiveJob, type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";

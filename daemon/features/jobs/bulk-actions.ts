@@ -1,11 +1,11 @@
 // Applies a bulk action to jobs.
-import type { Core } from "../../core.ts";
-import type { CommandId, JobId, UserId } from "../../domain/ids.ts";
-import { defaultDeletionReason } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
-import { noSuchUser, withUser } from "../../http/find-user.ts";
-import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, JobId, UserId } from "#domain/ids.ts";
+import { defaultDeletionReason } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
+import { noSuchUser, withUser } from "#http/find-user.ts";
+import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import { reservedAmount } from "./api-release-checks.ts";
 import { deleteSoon, keepJob } from "./job-stop.ts";
 import type { JobAct } from "./routes/acts.ts";

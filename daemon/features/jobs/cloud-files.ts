@@ -1,11 +1,11 @@
 // Orders the files of a user's cloud storage, and turns one into a job.
 
-import type { CloudKind } from "../../domain/jobs/cloud.ts";
-import type { QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Language } from "../../words/index.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { CloudKind } from "#domain/jobs/scans/cloud.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
 import type { CloudFile } from "./clouds/storage.ts";
 import type { JobsContext } from "./service.ts";
 import { chooseUploadQueue } from "./upload-rules.ts";

@@ -1,7 +1,7 @@
 // Tells a user who has no right to print in colour at one printer whether another printer would take the job.
-import type { Quote } from "../../domain/jobs/price.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type Language, say } from "#words/index.ts";
 
 const maxNamedPrinters = 3;
 

@@ -1,15 +1,15 @@
 // Delegations: a user lets another release their jobs until a given day.
 
-import type { Core } from "../../core.ts";
-import { noDelegationEnd } from "../../domain/jobs/delegation.ts";
-import type { Delegation } from "../../domain/jobs/delegation.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { withUser } from "../../http/find-user.ts";
-import { beginningOf, dayAt } from "../../runtime/days.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Delegation } from "#domain/jobs/delegation.ts";
+import { noDelegationEnd } from "#domain/jobs/delegation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { withUser } from "#http/find-user.ts";
+import { beginningOf, dayAt } from "#runtime/days.ts";
 import type { DelegationsView } from "./routes/delegations.ts";
 
 interface DelegationRequest {

@@ -1,23 +1,23 @@
 // The API handlers of the jobs feature.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type JobId, userAccount, type UserId } from "../../domain/ids.ts";
-import { defaultDeletionReason, type Job } from "../../domain/jobs/job.ts";
-import { money } from "../../domain/money/money.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import { toRefusalField } from "../../http/previews.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
+import { defaultDeletionReason, type Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   jobDetailsOf,
   measureMove,
-  tryMove,
   moveCharge,
   planRefund,
   refundJob,
   toStatementRows,
-} from "../credit/index.ts";
+  tryMove,
+} from "#features/credit/index.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
+import { toRefusalField } from "#http/previews.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { chooseActivity, chooseJobPurse, releaseOwnJob, releaseView } from "./api-release-checks.ts";
 import { actOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
@@ -38,10 +38,10 @@ import { buildPlainPrintingView } from "./plain-printing-view.ts";
 import { planRerouting } from "./rerouting/plan.ts";
 import { rerouteJobs } from "./rerouting/send.ts";
 import type { routes } from "./routes.ts";
-import type { JobsContext } from "./service.ts";
-import { uploadDocument } from "./upload-rules.ts";
 import { claimJob, claimWithinMs, listUnclaimedJobs } from "./senders/claims.ts";
 import { buildTaughtNamesView } from "./senders/views.ts";
+import type { JobsContext } from "./service.ts";
+import { uploadDocument } from "./upload-rules.ts";
 
 export const handlers: Handlers<typeof routes, JobsContext> = {
   // Applies one action to many jobs.

@@ -1,14 +1,14 @@
 // Jobs: the listeners that receive them (IPP, LPD, raw TCP, mail), and the API to list, release and delete
 // them.
 
-import type { StartupCore } from "../../core.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { ListenAddresses } from "../../settings/listen-addresses.ts";
-import type { Computers } from "../../printing/jobs/job-sender.ts";
-import type { Printing } from "../../printing/start.ts";
-import type { Addresses } from "../../runtime/addresses.ts";
-import type { Certificates } from "../network/index.ts";
-import type { SignedInPeople, SignIn } from "../sign-in/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { Certificates } from "#features/network/index.ts";
+import type { SignedInPeople, SignIn } from "#features/sign-in/index.ts";
+import type { Computers } from "#printing/jobs/job-sender.ts";
+import type { Printing } from "#printing/start.ts";
+import type { Addresses } from "#runtime/network/addresses.ts";
+import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { Clouds } from "./clouds/clouds.ts";
 import { createJobListeners } from "./listeners/ipp-listeners.ts";
 import { receiveMail } from "./listeners/mail-listener.ts";
@@ -18,8 +18,8 @@ import type { JobsService } from "./service.ts";
 
 export { mayReleaseWithoutCode } from "./api-release-checks.ts";
 export { handlers } from "./handlers.ts";
-export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
 export { printersForJob } from "./job-printers.ts";
+export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
 export { isToBeDeleted } from "./job-stop.ts";
 export { buildJobView } from "./job-view.ts";
 export type { JobsService } from "./service.ts";

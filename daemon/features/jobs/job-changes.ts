@@ -1,16 +1,16 @@
 // Changes a waiting job's queue, its print settings (the ticket), and its owner's answers to questions such
 // as which activity to charge.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type PageLayout, type Ticket, withLayout } from "../../domain/jobs/document.ts";
-import type { PrinterName, QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { parseRanges } from "../../domain/jobs/page-ranges.ts";
-import { type ChosenPaper, selectablePapers } from "../../domain/jobs/paper-size.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, QueueName } from "#domain/ids.ts";
+import { type PageLayout, type Ticket, withLayout } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { parseRanges } from "#domain/jobs/options/page-ranges.ts";
+import { type ChosenPaper, selectablePapers } from "#domain/jobs/paper/paper-size.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
 import { changeJobOptions } from "./print-options-view.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
 

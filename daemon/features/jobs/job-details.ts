@@ -1,11 +1,11 @@
 // Builds the detailed view of a job. For a waiting job, the view lists the printers that it can go to. For an
 // ended job, it lists the charges.
 
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import type { Language } from "../../words/index.ts";
-import { summarizeJobMoney } from "../credit/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { summarizeJobMoney } from "#features/credit/index.ts";
+import type { Language } from "#words/index.ts";
 import { printersForJob } from "./job-printers.ts";
 import { findLiveJob, type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";
 import { buildEndedJobView, buildJobView, buildJustEndedView, toWatermarkField } from "./job-view.ts";

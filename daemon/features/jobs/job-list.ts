@@ -1,19 +1,19 @@
 // Lists of live and ended jobs: filtered, sorted and cut into pages.
 
-import type { EndedJobsQuery } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { RowId } from "../../domain/ids.ts";
-import { isHeld, isUnowned, type Job } from "../../domain/jobs/job.ts";
-import { badInput, isRefusal } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Call } from "../../http/handler.ts";
-import { encodeCursor, type ListSource, paginateRows, parseListQuery } from "../../http/lists.ts";
-import type { Language } from "../../words/index.ts";
+import type { EndedJobsQuery } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { RowId } from "#domain/ids.ts";
+import { isHeld, isUnowned, type Job } from "#domain/jobs/job.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Call } from "#http/handler.ts";
+import { encodeCursor, type ListSource, paginateRows, parseListQuery } from "#http/lists.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/index.ts";
 import { buildEndedJobView, buildJobView } from "./job-view.ts";
 import type { jobRoutes } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 
 /** Lists live jobs, or ended ones where the query asks for them. */
 export async function listJobs(context: JobsContext, query: JobsQuery, language: Language) {

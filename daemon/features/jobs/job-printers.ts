@@ -1,29 +1,29 @@
 // Lists the printers for a held job, each with its price or the reason why it cannot print the job.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { listOmissions } from "../../domain/jobs/driver-passthrough.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Quote } from "../../domain/jobs/price.ts";
-import { isRefusal, lacksOnlyColorRight, type Refusal } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { listOmissions } from "#domain/jobs/driver-passthrough.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import {
   certainRefusalOf,
   computeMissingCredit,
   type Explanation,
   missingCreditOf,
-} from "../../domain/jobs/release-step.ts";
-import { toEffectField } from "../../domain/limits/rule-effect.ts";
-import { listOmittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
-import { printerDisplayName, printerTitleOf } from "../../http/printer-titles.ts";
-import { mayKeepColor } from "../../printing/jobs/color-exemption.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import { formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+} from "#domain/jobs/release-step.ts";
+import { toEffectField } from "#domain/limits/rule-effect.ts";
+import { isRefusal, lacksOnlyColorRight, type Refusal } from "#domain/refusal.ts";
+import { printerDisplayName, printerTitleOf } from "#http/printer-titles.ts";
+import { mayKeepColor } from "#printing/jobs/color-exemption.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { differenceSentences, reflowSentences } from "#words/printing/size-change.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { describeColorElsewhere, lacksColorRight } from "./color-elsewhere.ts";
 import type { JobPlace } from "./routes/jobs.ts";
-import { differenceSentences, reflowSentences } from "../../words/size-change.ts";
 
 /**
  * Lists a job's printers, best first. First come those that can print the job now and exactly as

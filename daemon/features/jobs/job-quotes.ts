@@ -1,23 +1,23 @@
 // Prices several waiting jobs of one user together, at each printer that can print any of them.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, UserId } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
 import {
   isPayable,
   listCovered,
   listPricedJobs,
   sumPrices,
   sumPrintable,
-} from "../../domain/jobs/joint-price.ts";
-import { computeMissingCredit } from "../../domain/jobs/release-step.ts";
-import { toEffectField } from "../../domain/limits/rule-effect.ts";
-import type { Language } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+} from "#domain/jobs/charges/joint-price.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { computeMissingCredit } from "#domain/jobs/release-step.ts";
+import { toEffectField } from "#domain/limits/rule-effect.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
 import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
-import type { LongWork } from "../../domain/long-work.ts";
 
 /** Sorts the printers by how many of the jobs they accept, then running before stopped, then by price. */
 export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[], language: Language) {

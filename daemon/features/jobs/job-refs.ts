@@ -1,17 +1,17 @@
 // Finds a job from a reference to it: programs give the job's id, people give its number. Each box numbers
 // its own jobs, so a number refers to a job of this box unless another box is named.
 
-import type { Core } from "../../core.ts";
-import { findNamedBox, markBoxName } from "../../domain/boxes/box-names.ts";
-import { type BoxRecord, shortenBoxId } from "../../domain/boxes/box.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { JobRow } from "../../domain/money/ledger.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { type BoxRecord, shortenBoxId } from "#domain/boxes/box.ts";
+import { findNamedBox, markBoxName } from "#domain/boxes/box-names.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { jobIdPrefixOf, watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 
-import type { User } from "../../domain/people/user.ts";
-import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/jobs/watermark.ts";
-import { findLivePart } from "../../printing/jobs/live-part.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findLivePart } from "#printing/jobs/live-part.ts";
 
 /**
  * A job's id, its number, or the number on its watermark. `box` names the box that numbered the job, if it

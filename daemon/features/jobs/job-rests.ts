@@ -1,13 +1,14 @@
 // Gets the rest of a stopped job ready for its release at another printer.
-import type { ResumePoint } from "../../domain/jobs/document.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { chooseResumePoint } from "../../domain/jobs/job-rest.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { findLivePart } from "../../printing/jobs/live-part.ts";
-import type { StopRequest } from "../../printing/jobs/stop-printing.ts";
+
+import type { PrinterName } from "#domain/ids.ts";
+import type { ResumePoint } from "#domain/jobs/document.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { chooseResumePoint } from "#domain/jobs/job-rest.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { findLivePart } from "#printing/jobs/live-part.ts";
+import type { StopRequest } from "#printing/jobs/stop-printing.ts";
 import { isDelegatedTo } from "./api-release-checks.ts";
 import { chooseQueue } from "./job-changes.ts";
 import { type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";

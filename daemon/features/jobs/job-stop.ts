@@ -1,19 +1,19 @@
 // Stops and deletes jobs for operators and owners. A job that is printing is stopped before it is deleted.
 
-import { mayUndo } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CommandId, JobId, UserId } from "../../domain/ids.ts";
-import { restIdOf } from "../../domain/jobs/job-parts.ts";
-import { isHeld, isPendingDeletion, type Job, mayDisown } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
-import { printerDisplayName } from "../../http/printer-titles.ts";
-import type { StoppedView } from "../../http/schemas/shapes.ts";
-import type { StopRequest } from "../../printing/jobs/stop-printing.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { disowningFrom } from "../../state/feature-levels.ts";
-import type { Language } from "../../words/index.ts";
-import { stoppedSentence } from "../../words/stopped.ts";
+import { mayUndo } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, JobId, UserId } from "#domain/ids.ts";
+import { isHeld, isPendingDeletion, type Job, mayDisown } from "#domain/jobs/job.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import type { StoppedView } from "#http/schemas/shapes.ts";
+import type { StopRequest } from "#printing/jobs/stop-printing.ts";
+import { isFault } from "#runtime/faults.ts";
+import { disowningFrom } from "#state/feature-levels.ts";
+import type { Language } from "#words/index.ts";
+import { stoppedSentence } from "#words/printing/stopped.ts";
 import type { JobsContext } from "./service.ts";
 
 /**

@@ -1,30 +1,30 @@
 // Jobs, live and ended, as the API shows them.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { copiesOf, type Tally, tallyOfCopy, passThroughFormats } from "../../domain/jobs/document.ts";
-import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import { isFirstPart, isLatePages, sentPartOf } from "../../domain/jobs/job-parts.ts";
-import { toRestView } from "../../domain/jobs/job-rest.ts";
-import { isHeld, isUnowned, type Job } from "../../domain/jobs/job.ts";
-import type { JobField } from "../../domain/jobs/job-field.ts";
-import { type JobRow, stopperOf } from "../../domain/money/ledger.ts";
-import { countSides, tallyFirstSides } from "../../domain/jobs/output-order.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { Savings } from "../../domain/reports/saving.ts";
-import { watermarkNumberOf } from "../../domain/jobs/watermark.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { userNameOf, byNameOf } from "../../http/person-names.ts";
-import type { EndedJob } from "../../state/job-index.ts";
-import { type Language, say } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { standstillSentence } from "../../words/standstill.ts";
-import { withCurrentPayer } from "../credit/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
+import { copiesOf, passThroughFormats, type Tally, tallyOfCopy } from "#domain/jobs/document.ts";
+import { isHeld, isUnowned, type Job } from "#domain/jobs/job.ts";
+import type { JobField } from "#domain/jobs/job-field.ts";
+import { isFirstPart, isLatePages, sentPartOf } from "#domain/jobs/job-parts.ts";
+import { toRestView } from "#domain/jobs/job-rest.ts";
+import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
+import { watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import { type JobRow, stopperOf } from "#domain/money/ledger.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Savings } from "#domain/reports/saving.ts";
+import { sumBy } from "#domain/sum.ts";
+import { withCurrentPayer } from "#features/credit/index.ts";
+import { byNameOf, userNameOf } from "#http/person-names.ts";
+import type { EndedJob } from "#state/release/job-index.ts";
+import { type Language, say } from "#words/index.ts";
+import { standstillSentence } from "#words/printing/standstill.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { boxLabelOf } from "./job-refs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
 import type { JobFieldView } from "./routes/job-fields.ts";
 import type { JobView } from "./routes/jobs.ts";
-import type { JobsContext } from "./service.ts";
 import { toStepsField } from "./senders/views.ts";
+import type { JobsContext } from "./service.ts";
 
 /**
  * Returns the job with `spoolBox` set to the box that is printing it, instead of the box that stores its

@@ -1,12 +1,12 @@
 // Lists for the portal the changes after which a refused job would print.
-import type { Core } from "../../core.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { formatPageRanges } from "../../domain/jobs/page-ranges.ts";
-import type { WayOut } from "../../domain/jobs/release-step.ts";
-import type { Language } from "../../words/index.ts";
-import { priceOrOfferedText } from "../../words/offered-pages.ts";
-import { wayLabel, whereToPaySentence } from "../../words/release-steps.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
+import type { WayOut } from "#domain/jobs/release-step.ts";
+import type { Language } from "#words/index.ts";
+import { priceOrOfferedText } from "#words/money/offered-pages.ts";
+import { wayLabel, whereToPaySentence } from "#words/printing/release-steps.ts";
 import type { WayView } from "./routes/my-jobs.ts";
 
 export function listJobWays(

@@ -1,33 +1,33 @@
 // Writes the answer to a mail with documents: what became of each, its price and payer, and where to print it.
 // Prices and refusals come from the same explanation that the portal and the terminals show.
-import { defined } from "../../domain/defined.ts";
-import { hourMs } from "../../domain/time-units.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import type { Purse } from "../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { printerDisplayName } from "../../http/printer-titles.ts";
-import type { MailContents } from "../../runtime/mail/received/mail-documents.ts";
-import type { EndedJob } from "../../state/job-index.ts";
-import { formatPrice, formatWhen } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import { type OfferedJob, offerSentences } from "../../words/offered-pages.ts";
-import { purseLabel } from "../../words/purses.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { effectSentences } from "../../words/rule-effect.ts";
-import { linkOrigin, publicOrigin } from "../network/index.ts";
-import { computeVisitBill, priceVisitDocuments } from "../people/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { linkOrigin, publicOrigin } from "#features/network/index.ts";
+import { computeVisitBill, priceVisitDocuments } from "#features/people/index.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import type { MailContents } from "#runtime/mail/received/mail-documents.ts";
+import type { EndedJob } from "#state/release/job-index.ts";
+import { formatPrice, formatWhen } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { type OfferedJob, offerSentences } from "#words/money/offered-pages.ts";
+import { purseLabel } from "#words/money/purses.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
+import { placeCharges } from "#words/place-usage.ts";
+import { effectSentences } from "#words/printing/rule-effect.ts";
+import { sizeSentences } from "#words/printing/size-change.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { isPrinterDown, printersForJob } from "./job-printers.ts";
 import { quoteJobs } from "./job-quotes.ts";
 import { listJobWays } from "./job-ways.ts";
 import { printsAutomatically } from "./my-job-view.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
-import { finishAtOnce } from "../../domain/long-work.ts";
-import { sizeSentences } from "../../words/size-change.ts";
-import { placeCharges } from "../../words/place-usage.ts";
 
 /** How long the answer waits for the pages of all documents to be counted. */
 const pageCountWaitMs = 120_000;

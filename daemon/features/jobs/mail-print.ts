@@ -1,36 +1,32 @@
 // Mail-to-print: verifies the sender, submits each document of the mail as a job, and has the mail answered.
 
-import { hasStrength } from "../../domain/jobs/job.ts";
-import { isRefusal, notFound, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isFault } from "../../runtime/faults.ts";
-import {
-  type MailResolver,
-  type SenderProof,
-  verifyMailSender,
-} from "../../runtime/mail/received/dmarc-check.ts";
-import { fetchMail } from "../../runtime/mail/received/imap-mailbox.ts";
+import { hasStrength } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
+import { findSendingScanner, isForAnotherBox, takeMailedScans } from "#features/scans/index.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
+import { isFault } from "#runtime/faults.ts";
+import { type MailResolver, type SenderProof, verifyMailSender } from "#runtime/mail/received/dmarc-check.ts";
+import { fetchMail } from "#runtime/mail/received/imap-mailbox.ts";
 import {
   type FetchedMail,
   type FetchedMailHandler,
   MailboxBacklog,
-} from "../../runtime/mail/received/mailbox-backlog.ts";
+} from "#runtime/mail/received/mailbox-backlog.ts";
 import {
   type MailHeader,
   type MailOrigin,
   parseMailHeader,
   parseReceivedMail,
   type ReceivedMail,
-} from "../../runtime/mail/received/received-mail.ts";
-import { isConfirmedByService } from "../../runtime/mail/received/server-verdict.ts";
-import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import { say } from "../../words/index.ts";
-import { findSendingScanner, isForAnotherBox, takeMailedScans } from "../scans/index.ts";
+} from "#runtime/mail/received/received-mail.ts";
+import { isConfirmedByService } from "#runtime/mail/received/server-verdict.ts";
+import type { MailOutcome } from "#runtime/mail/received/smtp-listener.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { say } from "#words/index.ts";
 import { answerMail, type MailResult, type SubmittedDocument, waitForAll } from "./mail-answer.ts";
 import type { JobsContext } from "./service.ts";
 import { chooseUploadQueue, uploadDocument } from "./upload-rules.ts";
-import { identifySender } from "../../printing/jobs/job-sender.ts";
 
 /**
  * Maximum documents taken from one mail. More is probably a mistake, and would flood the user's job list.

@@ -1,13 +1,13 @@
 // A user's history in the ledger: what each job cost, and their use over a period.
 
-import type { Core } from "../../core.ts";
-import { addDays, dateAt, firstDayOfSpan } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { JobRow, Service } from "../../domain/money/ledger.ts";
-import { toPercentages } from "../../domain/reports/percentages.ts";
-import { beginningOf } from "../../runtime/days.ts";
-import { chargesOfJob } from "../credit/index.ts";
+import type { Core } from "#core.ts";
+import { addDays, dateAt, firstDayOfSpan } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { JobRow, Service } from "#domain/money/ledger.ts";
+import { toPercentages } from "#domain/reports/percentages.ts";
+import { chargesOfJob } from "#features/credit/index.ts";
+import { beginningOf } from "#runtime/days.ts";
 import { buildEndedJobView, buildJustEndedView } from "./job-view.ts";
 import type { MyEndedJobView } from "./routes/my-history.ts";
 import type { LastPrintView } from "./routes/my-jobs.ts";

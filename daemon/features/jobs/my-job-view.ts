@@ -1,29 +1,29 @@
 // A job as its owner sees it in the portal.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { layoutOf, tallyOfCopy } from "../../domain/jobs/document.ts";
-import { isSentTwice } from "../../domain/jobs/duplicate-job.ts";
-import { finishings } from "../../domain/jobs/finishings.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { hasStrength, isHeld, type Job } from "../../domain/jobs/job.ts";
-import { findMissingJobField } from "../../domain/jobs/job-field.ts";
-import { answerDeadlineOf } from "../../domain/jobs/job-question.ts";
-import { formatPageRanges } from "../../domain/jobs/page-ranges.ts";
-import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/jobs/paper-size.ts";
-import { listOfferedFinishings } from "../../domain/printers/printer-capabilities.ts";
-import { toBudgetName } from "../../domain/limits/purse.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { isUploadedFromAfar } from "../../printing/jobs/auto-print-policy.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import type { Language } from "../../words/index.ts";
-import { questionSentence } from "../../words/messages.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { layoutOf, tallyOfCopy } from "#domain/jobs/document.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
+import { findMissingJobField } from "#domain/jobs/job-field.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
+import { finishings } from "#domain/jobs/options/finishings.ts";
+import { formatPageRanges } from "#domain/jobs/options/page-ranges.ts";
+import { type ChosenPaper, mediaSize, selectablePapers } from "#domain/jobs/paper/paper-size.ts";
+import { toBudgetName } from "#domain/limits/purse.ts";
+import { listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isUploadedFromAfar } from "#printing/jobs/auto-print-policy.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import type { Language } from "#words/index.ts";
+import { questionSentence } from "#words/messages.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import { printersForJob } from "./job-printers.ts";
 import { checkDisowning } from "./job-stop.ts";
 import { buildJobView, toJobFieldView } from "./job-view.ts";
 import { listJobOptions } from "./print-options-view.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
-import { placeCharges } from "../../words/place-usage.ts";
 
 /**
  * Builds the owner's view of a job for the portal: its options and, while it is held, its printers with their

@@ -1,13 +1,13 @@
 // Decides which jobs a user sees in the portal.
 
-import type { Actor } from "../../domain/access/actor.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { User } from "../../domain/people/user.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { User } from "#domain/people/user.ts";
+import { type PageQuery, pageIfAsked } from "#http/lists.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { canUndoDeletion, isToBeDeleted } from "./job-stop.ts";
 import type { JobsContext } from "./service.ts";
-import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
 
 export function listOwnJobs(context: JobsContext, me: User, by: Actor): Job[] {
   // List the jobs newest first, the same order as on a terminal.

@@ -1,5 +1,5 @@
 // The list of those who print without TLS, as the API shows it.
-import { defined } from "../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import type { PlainPrintingView } from "./routes/encryption.ts";
 import type { JobsContext } from "./service.ts";
 

@@ -3,15 +3,15 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { JobSource, Sender } from "../../domain/jobs/job.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { JobSource, Sender } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
 /** The list keeps this many senders, those who printed last. */
 export const maxPlainSenders = 500;

@@ -1,17 +1,17 @@
 // Print options in the API: lists the choices for a waiting job, and applies a change.
 
-import type { Core } from "../../core.ts";
-import type { Ticket } from "../../domain/jobs/document.ts";
-import type { Job } from "../../domain/jobs/job.ts";
+import type { Core } from "#core.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import {
   checkOptionValues,
   listOptionChoices,
   type OptionValues,
   withOptionValues,
-} from "../../domain/jobs/option-choices.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { OptionChoiceView } from "../printers/routes.ts";
+} from "#domain/jobs/options/option-choices.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { OptionChoiceView } from "#features/printers/routes.ts";
 
 function queueCapabilitiesOf({ accounting }: Pick<Core, "accounting">, job: Job): readonly Capabilities[] {
   const names = accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];

@@ -1,28 +1,28 @@
 // The dependencies that the job handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { LoginKeeper } from "../../domain/people/erasure.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Job, Lock } from "../../domain/jobs/job.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
-import type { PagePictures } from "../../printing/jobs/page-pictures.ts";
-import type { IdempotentReleaseRequest } from "../../printing/jobs/release.ts";
-import type { SmallWindows } from "../../printing/jobs/small-windows.ts";
-import type { Stops } from "../../printing/jobs/stop-printing.ts";
-import type { PendingJobDeletions } from "../../printing/jobs/undoable-deletion.ts";
-import type { Pictures } from "../../printing/spool/side-files.ts";
-import type { Reprints } from "../../printing/jobs/reprints.ts";
-import type { AwayBox } from "../../words/away.ts";
-import type { NetworkService } from "../network/index.ts";
-import type { PeopleService } from "../people/index.ts";
-import type { PrintersService } from "../printers/index.ts";
-import type { ScansService } from "../scans/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Job, Lock } from "#domain/jobs/job.ts";
+import type { LoginKeeper } from "#domain/people/erasure.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { NetworkService } from "#features/network/index.ts";
+import type { PeopleService } from "#features/people/index.ts";
+import type { PrintersService } from "#features/printers/index.ts";
+import type { ScansService } from "#features/scans/index.ts";
+import type { SignedInLookup } from "#printing/jobs/job-sender.ts";
+import type { PagePictures } from "#printing/jobs/page-pictures.ts";
+import type { IdempotentReleaseRequest } from "#printing/jobs/release.ts";
+import type { Reprints } from "#printing/jobs/reprints.ts";
+import type { SmallWindows } from "#printing/jobs/small-windows.ts";
+import type { Stops } from "#printing/jobs/stop-printing.ts";
+import type { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
+import type { Pictures } from "#printing/spool/side-files.ts";
+import type { AwayBox } from "#words/away.ts";
 import type { Clouds } from "./clouds/clouds.ts";
 import type { Upload } from "./listeners/uploads.ts";
 import type { PlainSenders } from "./plain-senders.ts";
-import type { SignedInLookup } from "../../printing/jobs/job-sender.ts";
 
 /** Passwords that must be typed before a job is printed. Failed attempts are counted. */
 interface JobLocks {

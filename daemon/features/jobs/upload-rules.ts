@@ -1,12 +1,12 @@
 // Rules for the documents that users upload in the portal or pick in a cloud.
-import type { Core } from "../../core.ts";
-import type { QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { maxVisitDocuments } from "../../domain/people/visit.ts";
-import { sumBy } from "../../domain/sum.ts";
+import type { Core } from "#core.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { maxVisitDocuments } from "#domain/people/visit.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { Upload } from "./listeners/uploads.ts";
 import type { JobsContext } from "./service.ts";
 

@@ -6,8 +6,8 @@ import { encryption } from "./words/encryption.en.ts";
 import { mailAnswer } from "./words/mail-answer.en.ts";
 import { rerouting } from "./words/rerouting.en.ts";
 import { rests } from "./words/rests.en.ts";
-import { toPrint } from "./words/to-print.en.ts";
 import { senders } from "./words/senders.en.ts";
+import { toPrint } from "./words/to-print.en.ts";
 
 export const words = {
   ...acts,

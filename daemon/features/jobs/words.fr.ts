@@ -6,8 +6,8 @@ import { encryption } from "./words/encryption.fr.ts";
 import { mailAnswer } from "./words/mail-answer.fr.ts";
 import { rerouting } from "./words/rerouting.fr.ts";
 import { rests } from "./words/rests.fr.ts";
-import { toPrint } from "./words/to-print.fr.ts";
 import { senders } from "./words/senders.fr.ts";
+import { toPrint } from "./words/to-print.fr.ts";
 
 export const words = {
   ...acts,

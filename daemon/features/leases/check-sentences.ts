@@ -1,21 +1,21 @@
 // Puts the check of an invoice into words, for the page, the command line and the PDF. Pure.
-import { zero } from "../../domain/money/money.ts";
-import type { CheckedCounter } from "../../domain/printers/click-verdicts.ts";
-import type { CheckedPrice } from "../../domain/printers/invoice-prices.ts";
+import { zero } from "#domain/money/money.ts";
+import type { CheckedCounter } from "#domain/printers/click-verdicts.ts";
+import type { CheckedPrice } from "#domain/printers/invoice-prices.ts";
 import {
-  clickKinds,
   type CounterKind,
+  clickKinds,
   type Invoice,
   invoiceIdOf,
   type LeaseTerms,
-} from "../../domain/printers/lease.ts";
-import type { InvoiceCheck, LeaseAccount } from "../../domain/printers/lease-account.ts";
-import type { LeaseMeter } from "../../domain/printers/lease-meters.ts";
-import { sharesVolume } from "../../domain/printers/lease-volumes.ts";
-import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
-import { formatCents } from "../../words/costs.ts";
-import { formatWhen } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#domain/printers/lease.ts";
+import type { InvoiceCheck, LeaseAccount } from "#domain/printers/lease-account.ts";
+import type { LeaseMeter } from "#domain/printers/lease-meters.ts";
+import { sharesVolume } from "#domain/printers/lease-volumes.ts";
+import { formatWhen } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { formatClickPrice, formatIsoDay } from "#words/money/clicks.ts";
+import { formatCents } from "#words/money/costs.ts";
 import type { InvoiceCheckView } from "./routes.ts";
 
 interface Wording {

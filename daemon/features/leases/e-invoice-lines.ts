@@ -1,8 +1,8 @@
 // Finds the clicks and the rent among the lines of an electronic invoice. The standard gives each line's
 // figures a place, but only its words say what it bills. Pure.
-import { defined } from "../../domain/defined.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import { normalizeHeader } from "../../runtime/sheets/cells.ts";
+import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { normalizeHeader } from "#runtime/sheets/cells.ts";
 import type { EInvoice, EInvoiceLine } from "./e-invoice.ts";
 import { confirmClickPrice, maxClickPrice, toRent } from "./invoice-amounts.ts";
 import {

@@ -1,6 +1,7 @@
 // Parses an electronic invoice of EN 16931 in either syntax: CII, which Factur-X embeds, or UBL. Pure.
-import { findXmlExcess } from "../../runtime/xml-limits.ts";
-import { readXml, type XmlElement } from "../../runtime/xml.ts";
+
+import { readXml, type XmlElement } from "#runtime/formats/xml.ts";
+import { findXmlExcess } from "#runtime/formats/xml-limits.ts";
 
 /** Numbers stay as they are written. What the invoice omits is empty. */
 export interface EInvoiceLine {

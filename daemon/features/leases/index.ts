@@ -1,5 +1,5 @@
 // Leases of printers and copiers: their terms, the true cost of a page, and the check of their invoices.
-import { RecentResults } from "../../runtime/recent-results.ts";
+import { RecentResults } from "#runtime/recent-results.ts";
 import type { LeasesService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";

@@ -1,8 +1,9 @@
 // Reads the rent and the click prices in an invoice's lines. Plain numbers here are in currency units. Pure.
-import { maxRent } from "../../domain/printers/lease.ts";
-import { currencyUnit, type Money, money } from "../../domain/money/money.ts";
-import { withoutCurrency } from "../../domain/money/typed-amount.ts";
-import { readAmount } from "../../words/format.ts";
+
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import { withoutCurrency } from "#domain/money/typed-amount.ts";
+import { maxRent } from "#domain/printers/lease.ts";
+import { readAmount } from "#words/format.ts";
 import type { ColumnRole } from "./invoice-terms.ts";
 
 /** The price of 1,000 clicks, or `unclear` for one that is there and cannot be relied on. */

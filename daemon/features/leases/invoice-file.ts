@@ -1,26 +1,26 @@
 // Reads an uploaded invoice into figures that the operator confirms. The file is not kept.
 
-import type { Core } from "../../core.ts";
-import { addDays, dateAt } from "../../domain/calendar.ts";
-import { maxInvoiceDays } from "../../domain/printers/lease.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { describeOtherSheets, describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
-import { findSheet, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
-import type { ListFile } from "../../runtime/sheets/sheet.ts";
-import { findUnused } from "../../runtime/sheets/unused.ts";
-import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
-import { type Language, say } from "../../words/index.ts";
-import { readMeterReadings } from "../meters/index.ts";
-import { scanEInvoice } from "./e-invoice-lines.ts";
+import type { Core } from "#core.ts";
+import { addDays, dateAt } from "#domain/calendar.ts";
+import { maxInvoiceDays } from "#domain/printers/lease.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { readMeterReadings } from "#features/meters/index.ts";
+import { describeOtherSheets, describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { makeFileInThread } from "#runtime/file-threads/runner.ts";
+import type { ListFile } from "#runtime/sheets/sheet.ts";
+import { findSheet, readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
+import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
+import { type Language, say } from "#words/index.ts";
 import type { EInvoice, XmlProblem } from "./e-invoice.ts";
+import { scanEInvoice } from "./e-invoice-lines.ts";
 import { addPrintedIndexes, draftInvoice } from "./invoice-draft.ts";
 import {
   type InvoiceLine,
   maxLineLength,
-  scanInvoice,
   type SheetUse,
+  scanInvoice,
   splitSheetRow,
   splitTextLine,
 } from "./invoice-lines.ts";

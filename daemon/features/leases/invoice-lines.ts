@@ -1,15 +1,15 @@
 // Finds the lines of an invoice that bill clicks or rent, in a spreadsheet or in the laid-out text of a PDF. A figure
 // is taken from under its column's head, after its label, or from two indexes that are followed by their
 // difference. Pure.
-import { defined } from "../../domain/defined.ts";
-import { type ClickKind, clickKinds } from "../../domain/printers/lease.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
-import { findDamage } from "../../runtime/sheets/damage.ts";
-import { nameColumn, type RefusedCell } from "../../runtime/sheets/table.ts";
-import type { UnusedColumn } from "../../runtime/sheets/unused.ts";
-import { readClicks } from "../../words/clicks.ts";
+import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Money } from "#domain/money/money.ts";
+import { type ClickKind, clickKinds } from "#domain/printers/lease.ts";
+import { isTotalLabel, normalizeHeader } from "#runtime/sheets/cells.ts";
+import { findDamage } from "#runtime/sheets/damage.ts";
+import { nameColumn, type RefusedCell } from "#runtime/sheets/table.ts";
+import type { UnusedColumn } from "#runtime/sheets/unused.ts";
+import { readClicks } from "#words/money/clicks.ts";
 import { findCurrencies, type ReadPrice, readCellAmount, readCellPrice, toRent } from "./invoice-amounts.ts";
 import {
   type ColumnRole,

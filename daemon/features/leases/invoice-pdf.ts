@@ -1,17 +1,11 @@
 // Extracts the text of a PDF and the XML that Factur-X attaches to it, with poppler in the sandbox.
 import { once } from "node:events";
-import type { Clock } from "../../runtime/clock.ts";
-import {
-  findProgram,
-  findSandbox,
-  killGroup,
-  startConfined,
-  wasKilledForMemory,
-} from "../../runtime/sandbox.ts";
-import { maxUploadBytes } from "../../runtime/sheets/sheet-limits.ts";
-import { readAtMost } from "../../runtime/whole-body.ts";
-import { createMemoryFault, memoryTurns } from "../../runtime/memory-turns.ts";
-import { estimateInspection } from "../../printing/documents/memory-needs.ts";
+import { estimateInspection } from "#printing/documents/memory-needs.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { createMemoryFault, memoryQueue } from "#runtime/memory-queue.ts";
+import { readAtMost } from "#runtime/network/whole-body.ts";
+import { findProgram, findSandbox, killGroup, startConfined, wasKilledForMemory } from "#runtime/sandbox.ts";
+import { maxUploadBytes } from "#runtime/sheets/sheet-limits.ts";
 
 /** Each has a sentence, `detail.invoice-NAME`. */
 export type PdfProblem = "no-poppler" | "damaged" | "no-text" | "too-large";
@@ -57,7 +51,7 @@ async function runOnPdf(
   const [program = "", ...args] = [...shell, ...command];
   const sandbox = await findSandbox();
   const bytes = estimateInspection("application/pdf", pdf.length);
-  return memoryTurns.run({ bytes, urgency: "screen" }, async (signal) => {
+  return memoryQueue.run({ bytes, urgency: "screen" }, async (signal) => {
     const child = startConfined(sandbox, program, args, {
       limits,
       stdio: ["pipe", "pipe", "ignore"],

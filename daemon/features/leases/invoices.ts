@@ -1,32 +1,32 @@
 // Keeps a lease's running account from its invoices and readings. The result is never
 // stored: a reading that arrives late, or a corrected lease, changes it.
-import type { Core } from "../../core.ts";
-import { addDays, addMonths, dateAt } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import { keepLeaseAccount, type LeaseAccount } from "../../domain/printers/lease-account.ts";
-import { LeaseMeter } from "../../domain/printers/lease-meters.ts";
+import type { Core } from "#core.ts";
+import { addDays, addMonths, dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type BilledCounter,
   type ClickKind,
   clickKinds,
-  type Invoice,
-  invoiceIdOf,
-  includedPeriodOn,
   findSameInvoice,
   hasSamePeriod,
+  type Invoice,
+  includedPeriodOn,
+  invoiceIdOf,
   spanPeriods,
-} from "../../domain/printers/lease.ts";
-import type { ChainedReading } from "../../domain/printers/meter-reading.ts";
-import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { beginningOf } from "../../runtime/days.ts";
-import { finishInTurns, inTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
-import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
-import type { Language } from "../../words/index.ts";
-import { tabulateAccount } from "../../words/leases.ts";
-import { readMeterReadings } from "../meters/index.ts";
+} from "#domain/printers/lease.ts";
+import { keepLeaseAccount, type LeaseAccount } from "#domain/printers/lease-account.ts";
+import { LeaseMeter } from "#domain/printers/lease-meters.ts";
+import type { ChainedReading } from "#domain/printers/meter-reading.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { readMeterReadings } from "#features/meters/index.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { beginningOf } from "#runtime/days.ts";
+import { finishInTurns, inTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { makeFileInThread } from "#runtime/file-threads/runner.ts";
+import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
+import type { Language } from "#words/index.ts";
+import { tabulateAccount } from "#words/money/leases.ts";
 import { describeCheck } from "./check-sentences.ts";
 import type { ReplyRequest } from "./reply-pdf.ts";
 import type { InvoiceCheckView, LeaseFigures, TypedInvoice } from "./routes.ts";

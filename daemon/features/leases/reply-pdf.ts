@@ -1,9 +1,9 @@
 // Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import { splitByRevision } from "../../domain/printers/lease-revisions.ts";
-import { clickKinds, type LeaseTerms } from "../../domain/printers/lease.ts";
-import { type ChainedReading, detailCounters } from "../../domain/printers/meter-reading.ts";
-import { parseTimestamp } from "../../runtime/clock.ts";
+import type { Letterhead } from "#domain/boxes/establishment.ts";
+import { clickKinds, type LeaseTerms } from "#domain/printers/lease.ts";
+import { splitByRevision } from "#domain/printers/lease-revisions.ts";
+import { type ChainedReading, detailCounters } from "#domain/printers/meter-reading.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
 import {
   type Block,
   heading,
@@ -12,14 +12,14 @@ import {
   pageBreak,
   paragraph,
   space,
-} from "../../runtime/paper/blocks.ts";
-import { type PaperFile, renderPages } from "../../runtime/paper/pages.ts";
-import { layOutTable } from "../../runtime/paper/table.ts";
-import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
-import { formatCents } from "../../words/costs.ts";
-import { formatCount, formatWhen } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { describeDays } from "../../words/leases.ts";
+} from "#runtime/paper/blocks.ts";
+import { type PaperFile, renderPages } from "#runtime/paper/pages.ts";
+import { layOutTable } from "#runtime/paper/table.ts";
+import { formatCount, formatWhen } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { formatClickPrice, formatIsoDay } from "#words/money/clicks.ts";
+import { formatCents } from "#words/money/costs.ts";
+import { describeDays } from "#words/money/leases.ts";
 import type { InvoiceCheckView } from "./routes.ts";
 
 interface ReadMachine {

@@ -1,6 +1,7 @@
 // Routes for leases and their invoices.
 import { z } from "zod";
-import { priceDoubts } from "../../domain/printers/invoice-prices.ts";
+import { money } from "#domain/money/money.ts";
+import { priceDoubts } from "#domain/printers/invoice-prices.ts";
 import {
   a3Rules,
   clickKinds,
@@ -13,11 +14,10 @@ import {
   maxReadingShiftDays,
   maxRent,
   maxRevisions,
-} from "../../domain/printers/lease.ts";
-import { money } from "../../domain/money/money.ts";
-import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
-import { unusedSentences } from "../../http/schemas/list-files.ts";
-import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
+} from "#domain/printers/lease.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { unusedSentences } from "#http/schemas/list-files.ts";
+import { done, maxTextLength, moneyOut, version } from "#http/schemas/shapes.ts";
 
 const params = z.object({
   printer: z

@@ -1,6 +1,6 @@
 // What the handlers of leases need in addition to `Core`.
-import type { Core } from "../../core.ts";
-import type { RecentResults } from "../../runtime/recent-results.ts";
+import type { Core } from "#core.ts";
+import type { RecentResults } from "#runtime/recent-results.ts";
 import type { LeaseFigures } from "./routes.ts";
 
 export interface LeasesService {

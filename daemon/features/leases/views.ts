@@ -1,14 +1,14 @@
 // Presents leases for the API and for the home page.
 import { hash } from "node:crypto";
-import type { Core } from "../../core.ts";
-import { dateAt, daysBetween } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import { clickKinds, lastNoticeDayOf, leaseStageOn } from "../../domain/printers/lease.ts";
-import { pricesAt } from "../../domain/jobs/price.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { hourMs } from "../../domain/time-units.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
+import type { Core } from "#core.ts";
+import { dateAt, daysBetween } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { clickKinds, lastNoticeDayOf, leaseStageOn } from "#domain/printers/lease.ts";
+import { sumBy } from "#domain/sum.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
 import { computeFigures } from "./figures.ts";
 import { summarizeAccount } from "./invoices.ts";
 import type { LeaseEnd, LeaseView } from "./routes.ts";

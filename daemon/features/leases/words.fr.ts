@@ -1,6 +1,6 @@
 // Contrats de location, coût réel d'une page et factures.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { leases as english } from "./words.en.ts";
 
 export const leases: Translation<typeof english> = {

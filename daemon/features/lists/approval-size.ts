@@ -1,14 +1,14 @@
-// Computes how many people and how much credit an import concerns, to decide whether it needs a fresh proof or
+// Computes how many people and how much credit an import concerns, to decide whether it needs re-authentication or
 // an approval. Regular grants of the groups that people join count with what they give in a year.
-import type { Core } from "../../core.ts";
-import { maxWithoutProof } from "../../domain/access/safeguards.ts";
-import type { User } from "../../domain/people/user.ts";
-import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
-import { measureGifts } from "./listed-gifts.ts";
+import type { Core } from "#core.ts";
+import { maxWithoutProof } from "#domain/access/safeguards.ts";
+import type { User } from "#domain/people/user.ts";
+import { type ActSize, sumMoney } from "#http/approvals/request-size.ts";
+import { measureGifts } from "./credit/listed-gifts.ts";
 import type { PlannedImport } from "./importer.ts";
-import type { PlannedYear } from "./school-year.ts";
 import type { ImportRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";
+import type { PlannedYear } from "./year/school-year.ts";
 
 /** `granted` is the year's free credit. Debts in the list must not hide the credit that it gives. */
 export async function measureImport(

@@ -1,4 +1,5 @@
 // All commands of imported lists.
-export { readingOptions } from "./cli/list-reading.ts";
+
 export { importCommand } from "./cli/imports.ts";
+export { readingOptions } from "./cli/list-reading.ts";
 export { schoolYearCommand } from "./cli/school-year.ts";

@@ -1,5 +1,5 @@
 // Runs the steps of an import with bounded concurrency.
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 
 /**
  * How many import steps run at once. Commands submitted together are committed in one batch, whereas

@@ -1,26 +1,27 @@
 // The API handlers of the lists feature.
-import type { PriceName } from "../../domain/ids.ts";
-import { pricesAt } from "../../domain/jobs/price.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
-import type { User } from "../../domain/people/user.ts";
-import { badInput, isRefusal } from "../../domain/refusal.ts";
-import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
-import type { Call, Handlers } from "../../http/handler.ts";
-import { type Importing, markIfHeld, rehearse } from "../../http/previews.ts";
-import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import { findUnused } from "../../runtime/sheets/unused.ts";
-import { parsePriceList, savePrice, withStaleRemoved } from "../printers/index.ts";
-import { priceRoutes } from "../printers/routes.ts";
+
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
+import { parsePriceList, savePrice, withStaleRemoved } from "#features/printers/index.ts";
+import { priceRoutes } from "#features/printers/routes.ts";
+import { withActiveOrClosedUser, withUser } from "#http/find-user.ts";
+import type { Call, Handlers } from "#http/handler.ts";
+import { type Importing, markIfHeld, rehearse } from "#http/previews.ts";
+import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
 import { buildImportPreview, describeImportResult, maxShownRows } from "./import-view.ts";
 import { requireColumns } from "./importer.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import type { routes } from "./routes.ts";
 import type { ListsContext } from "./service.ts";
-import { toImportChoices, toYearChoices } from "./year-choices.ts";
+import { toImportChoices, toYearChoices } from "./year/year-choices.ts";
 
 const maxNamedLeavers = 100;
 

@@ -1,16 +1,16 @@
 // The preview and the refused rows of an import as the API shows them.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
+import type { Language } from "#words/index.ts";
+import type { CreditOutcome } from "./credit/credit-import.ts";
 import type { ImportResult, PlannedImport } from "./importer.ts";
-import type { CreditOutcome } from "./credit-import.ts";
-import type { CreditView } from "./routes/listed-credit.ts";
 import type { ListReading } from "./list-plan.ts";
-import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 import type { ReadingView } from "./routes/list-reading.ts";
+import type { CreditView } from "./routes/listed-credit.ts";
+import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 
 export const maxShownRows = 1000;
 

@@ -3,21 +3,21 @@
 import { createHash } from "node:crypto";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isFault } from "#runtime/faults.ts";
+import { replaceFile } from "#runtime/files.ts";
 import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
 
 interface ImportedPinsParts extends Pick<Core, "log" | "data"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt" | "hashSecret">;
   readonly clock: Pick<Clock, "sleep">;
   readonly box: string;
 }
@@ -87,7 +87,7 @@ export class ImportedPins {
     const { accounting, secrets } = this.#parts;
     const refused = findPinRefusal(accounting, user, origin.by);
     if (refused) return refused;
-    const waiting = { user, pin: secrets.seal(pin), ...origin, by: rememberSender(accounting, origin.by) };
+    const waiting = { user, pin: secrets.encrypt(pin), ...origin, by: rememberSender(accounting, origin.by) };
     this.#waiting.delete(user);
     this.#waiting.set(user, waiting);
     this.#write((file) => appendFile(file, `${JSON.stringify(waiting)}\n`, { mode: 0o600 }));
@@ -171,7 +171,7 @@ export class ImportedPins {
       // A PIN of unknown origin is never given to a member of staff.
       return by !== undefined || !user.roles?.length;
     };
-    const pin = secrets.unseal(sealed);
+    const pin = secrets.decrypt(sealed);
     if (pin === undefined || !isDue()) return true;
     try {
       const hash = await secrets.hashSecret(pin);

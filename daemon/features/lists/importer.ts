@@ -1,32 +1,37 @@
 // Adds and updates users in bulk from a spreadsheet, and records what is needed to undo the import.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { isOpenPayment } from "../../domain/people/erasure-blockers.ts";
-import { type UserId, uuidTimeOf } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, uuidTimeOf } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isOpenPayment } from "#domain/people/erasure-blockers.ts";
 import {
   emptyValue,
   fieldsOfKind,
   isPersonField,
   personFieldNames,
   pickFields,
-} from "../../domain/people/person-fields.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Importing } from "../../http/previews.ts";
-import { flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { findPinRefusal, type ImportedPins } from "./imported-pins.ts";
-import type { CreditImportDeps } from "./booked-lists.ts";
+} from "#domain/people/person-fields.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { CreditTerms } from "#features/credit/index.ts";
+import type { Importing } from "#http/previews.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { flatMapInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import { forEachConcurrently } from "./concurrency.ts";
+import type { CreditImportDeps } from "./credit/booked-lists.ts";
+import { chooseCreditTerms, isBookedPerList } from "./credit/credit-choice.ts";
+import {
+  bookCreditSteps,
+  type CreditOutcome,
+  listCreditSteps,
+  takeBackCredit,
+} from "./credit/credit-import.ts";
+import { type CreditPlan, type CreditSource, planCredit } from "./credit/credit-plan.ts";
+import { findPinRefusal, type ImportedPins } from "./imported-pins.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
-import { bookCreditSteps, type CreditOutcome, listCreditSteps, takeBackCredit } from "./credit-import.ts";
-import { type CreditPlan, type CreditSource, planCredit } from "./credit-plan.ts";
-import type { CreditTerms } from "../credit/index.ts";
-import { chooseCreditTerms, isBookedPerList } from "./credit-choice.ts";
-import { lacksRight, toRefusedRow } from "./refused-rows.ts";
+import { lacksRight, toRefusedRow } from "./reading/refused-rows.ts";
 import {
   type CodeChange,
   type ImportRecord,
@@ -37,7 +42,6 @@ import {
   profileKeys,
 } from "./undo-records.ts";
 import { filterRecordByUser, type PrintHistory, spareWhoPrinted } from "./undo-selection.ts";
-import { undoUnitStep } from "./unit-steps.ts";
 import {
   type ImportPlan,
   type PersonRow,
@@ -45,6 +49,7 @@ import {
   type RowProblem,
   withOptionalActivities,
 } from "./user-import-plan.ts";
+import { undoUnitStep } from "./year/unit-steps.ts";
 
 interface ImporterDeps
   extends CreditImportDeps,

@@ -1,32 +1,32 @@
 // Lists from spreadsheets and other products: imports of people and accounts, and the new school year.
 import { join } from "node:path";
-import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { StartupCore } from "../../core.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import { AccountImporter } from "./account-importer.ts";
-import { type BookedCredit, toBooking } from "./booked-lists.ts";
-import { PeopleImporter } from "./importer.ts";
-import { SchoolYear } from "./school-year.ts";
-import { ImportRecords } from "./undo-records.ts";
+import type { OpenLedger } from "#books/ledger-reader.ts";
+import type { StartupCore } from "#core.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { AccountImporter } from "./accounts/account-importer.ts";
+import { type BookedCredit, toBooking } from "./credit/booked-lists.ts";
 import { ImportedPins } from "./imported-pins.ts";
+import { PeopleImporter } from "./importer.ts";
 import type { ListsService } from "./service.ts";
+import { ImportRecords } from "./undo-records.ts";
+import { SchoolYear } from "./year/school-year.ts";
 
-export { hasField, type ImportedList, type ListChoices, namesPeople, tellsWho } from "./columns.ts";
-export type { BookedCredit } from "./booked-lists.ts";
 export { forEachConcurrently } from "./concurrency.ts";
-export { canBook, choiceToStore, creditTermsOf } from "./credit-choice.ts";
-export type { ImportField } from "./import-fields.ts";
+export type { BookedCredit } from "./credit/booked-lists.ts";
+export { canBook, choiceToStore, creditTermsOf } from "./credit/credit-choice.ts";
+export { measureGifts, type TermsChange } from "./credit/listed-gifts.ts";
+export { handlers } from "./handlers.ts";
 export type { ImportedPins } from "./imported-pins.ts";
-export { readListSheet } from "./list-sheet.ts";
-export { measureGifts, type TermsChange } from "./listed-gifts.ts";
 export { createPersonReader, hasLeft } from "./listed-people.ts";
 export { loadTransliteration, toNameLogin } from "./made-logins.ts";
-export { lacksRight, rowProblemOf } from "./refused-rows.ts";
-export { identifyRows, type IdentityChoices } from "./row-identities.ts";
+export { hasField, type ImportedList, type ListChoices, namesPeople, tellsWho } from "./reading/columns.ts";
+export type { ImportField } from "./reading/import-fields.ts";
+export { readListSheet } from "./reading/list-sheet.ts";
+export { lacksRight, rowProblemOf } from "./reading/refused-rows.ts";
+export { type IdentityChoices, identifyRows } from "./row-identities.ts";
+export type { ListsService } from "./service.ts";
 export { type RefusedRow, type RowProblem, validateRowShape } from "./user-import-plan.ts";
 export { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
-export { handlers } from "./handlers.ts";
-export type { ListsService } from "./service.ts";
 
 export interface StartedLists extends ListsService, Pick<BookedCredit, "findBooking"> {
   readonly pins: ImportedPins;

@@ -1,7 +1,7 @@
 // Extends an import plan so that everyone in the list, new or existing, joins a given group.
-import { includesGroup, type Membership } from "../../domain/people/group-nesting.ts";
-import type { User } from "../../domain/people/user.ts";
-import { flatMapInTurns, inTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import { includesGroup, type Membership } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { flatMapInTurns, inTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { type ImportPlan, isChange, type KnownPeople, type PersonRow } from "./user-import-plan.ts";
 
 interface Joining {

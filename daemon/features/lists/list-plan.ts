@@ -1,18 +1,18 @@
 // Reads a list of people and plans its import, without changing anything.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defaultPlaceOf, isWithinReach } from "../../domain/access/role-permissions.ts";
-import { normalizeLogin } from "../../domain/people/login.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
-import { flatMapInTurns } from "../../runtime/event-loop.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
-import { cellsOfField } from "../../runtime/sheets/table.ts";
-import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
-import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defaultPlaceOf, isWithinReach } from "#domain/access/role-permissions.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { flatMapInTurns } from "#runtime/event-loop.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
+import { cellsOfField } from "#runtime/sheets/table.ts";
+import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
+import { type ListedAmount, listAmounts } from "./credit/listed-amounts.ts";
 import { addGroupToPlan } from "./join-group.ts";
-import { type ListedAmount, listAmounts } from "./listed-amounts.ts";
-import { type ListSheet, readListSheet } from "./list-sheet.ts";
+import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./reading/columns.ts";
+import { type ListSheet, readListSheet } from "./reading/list-sheet.ts";
 import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
 import {
   type ImportPlan,

@@ -1,30 +1,30 @@
 // Reads from each row of a list who the person is: name, numbers, birth date, and whether they have left.
-import { addDays } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import { normalizeEmail } from "../../domain/people/login.ts";
-import { beginningOf } from "../../runtime/days.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
+import { addDays } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { normalizeEmail } from "#domain/people/login.ts";
+import { type PersonName, splitName, toComparableName } from "#domain/people/person-names.ts";
+import { beginningOf } from "#runtime/days.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import {
   type DateOrder,
   inferDateOrder,
   isTotalLabel,
   normalizeHeader,
   parseDateCell,
-} from "../../runtime/sheets/cells.ts";
-import { findDamage } from "../../runtime/sheets/damage.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+} from "#runtime/sheets/cells.ts";
+import { findDamage } from "#runtime/sheets/damage.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   cellsInColumn,
   cellsOfField,
   listDamagedCells,
   repeatsHeader,
   truncateCell,
-} from "../../runtime/sheets/table.ts";
-import { type ImportedList, parseStatusCell, tellsWho } from "./columns.ts";
-import { nationalNumberHeads } from "./export-layouts.ts";
-import { mailAddress } from "./headless-columns.ts";
-import type { ImportField } from "./import-fields.ts";
-import { type PersonName, splitName, toComparableName } from "../../domain/people/person-names.ts";
+} from "#runtime/sheets/table.ts";
+import { type ImportedList, parseStatusCell, tellsWho } from "./reading/columns.ts";
+import { nationalNumberHeads } from "./reading/export-layouts.ts";
+import { mailAddress } from "./reading/headless-columns.ts";
+import type { ImportField } from "./reading/import-fields.ts";
 import type { RefusedRow, RowProblem } from "./user-import-plan.ts";
 
 /**

@@ -1,6 +1,6 @@
 // Makes logins for the people of a list that has none: `first.last`, or the start of the mail address.
-import { isLogin, normalizeLogin } from "../../domain/people/login.ts";
-import type { PersonName } from "../../domain/people/person-names.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import type { PersonName } from "#domain/people/person-names.ts";
 
 /** People type their login on a terminal's screen, so a long name is shortened. */
 const maxMadeLength = 30;

@@ -1,9 +1,10 @@
 // Finds the accounts that the people of a list without logins already have. Where two accounts or two rows could be
 // meant, the row is left to the operator.
-import { isUserActive, type User } from "../../domain/people/user.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
+
+import { listNameWords, toComparableName } from "#domain/people/person-names.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import type { KeyKind, ListedPerson } from "./listed-people.ts";
-import { listNameWords, toComparableName } from "../../domain/people/person-names.ts";
 
 export type Match =
   | { readonly kind: "known" | "by-name" | "chosen"; readonly user: User }

@@ -1,18 +1,16 @@
 // Decides whose account each row of a list is: that of its login, one that the person already has, or a new one with
 // a login that is made for it.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { includesGroup } from "../../domain/people/group-nesting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { normalizeLogin } from "../../domain/people/login.ts";
-import type { PersonSource, User } from "../../domain/people/user.ts";
-import { inTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
-import { cellsOfField } from "../../runtime/sheets/table.ts";
-import { listKeysFrom } from "../../state/feature-levels.ts";
-import { hasField, type ImportedList } from "./columns.ts";
-import { isCloudLayout } from "./export-layouts.ts";
-import type { LoginOrigin } from "./import-fields.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { toComparableName } from "#domain/people/person-names.ts";
+import type { PersonSource, User } from "#domain/people/user.ts";
+import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import { cellsOfField } from "#runtime/sheets/table.ts";
+import { listKeysFrom } from "#state/feature-levels.ts";
 import {
   createPersonReader,
   dropSharedAddresses,
@@ -23,7 +21,9 @@ import {
 } from "./listed-people.ts";
 import { FreeLogins, loadTransliteration, toAddressLogin, toNameLogin } from "./made-logins.ts";
 import { AccountIndex, addTo, differsIn, type Match, matchPeople, maxCandidates } from "./person-matching.ts";
-import { toComparableName } from "../../domain/people/person-names.ts";
+import { hasField, type ImportedList } from "./reading/columns.ts";
+import { isCloudLayout } from "./reading/export-layouts.ts";
+import type { LoginOrigin } from "./reading/import-fields.ts";
 import type { RefusedRow, RowIdentity } from "./user-import-plan.ts";
 
 export interface IdentityChoices extends Pick<PersonReaderParts, "dates"> {

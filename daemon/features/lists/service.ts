@@ -1,9 +1,9 @@
 // What the handlers of imported lists need in addition to `Core`.
-import type { Core } from "../../core.ts";
-import type { AccountImporter } from "./account-importer.ts";
+import type { Core } from "#core.ts";
+import type { AccountImporter } from "./accounts/account-importer.ts";
 import type { ImportedPins } from "./imported-pins.ts";
 import type { PeopleImporter } from "./importer.ts";
-import type { SchoolYear } from "./school-year.ts";
+import type { SchoolYear } from "./year/school-year.ts";
 
 export interface ListsService {
   readonly importer: Pick<PeopleImporter, "within">;

@@ -1,21 +1,21 @@
 // Records what each recent import changed, one file per import, so that it can be undone.
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { isSubScope } from "../../domain/access/role-permissions.ts";
-import type { Refill } from "../../domain/limits/budget.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money/money.ts";
-import type { UnitKind } from "../../domain/people/organisational-unit.ts";
-import { isPersonField, type PersonFieldName } from "../../domain/people/person-fields.ts";
-import type { Quota } from "../../domain/limits/quota.ts";
-import type { PrintCode, RoleScope, User } from "../../domain/people/user.ts";
-import { readLongJsonFile, replaceLongJsonFile } from "../../runtime/long-json-file.ts";
-import { importFields } from "./import-fields.ts";
-import type { CreditTerms } from "../credit/index.ts";
-import type { ImportedCredit } from "./credit-import.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
+import { isSubScope } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Refill } from "#domain/limits/budget.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import { isPersonField, type PersonFieldName } from "#domain/people/person-fields.ts";
+import type { PrintCode, RoleScope, User } from "#domain/people/user.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { CreditTerms } from "#features/credit/index.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { readLongJsonFile, replaceLongJsonFile } from "#runtime/formats/long-json-file.ts";
+import type { ImportedCredit } from "./credit/credit-import.ts";
+import { importFields } from "./reading/import-fields.ts";
 
 /**
  * The steps of one import. They are written before the first step runs, so that even an interrupted import

@@ -1,6 +1,6 @@
 // Selects the steps of an import that are undone.
-import type { UserId } from "../../domain/ids.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
+import type { UserId } from "#domain/ids.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { ImportRecord } from "./undo-records.ts";
 
 export interface PrintHistory {

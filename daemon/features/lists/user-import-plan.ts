@@ -1,22 +1,17 @@
 // Plans a user import by sorting a list's rows into new users, changed users and unusable rows.
-import { defined } from "../../domain/defined.ts";
-import { isLogin, normalizeLogin } from "../../domain/people/login.ts";
+import { defined } from "#domain/defined.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import {
   fieldsOfKind,
   mapFields,
   type PersonProfile,
   personFields,
   textFields,
-} from "../../domain/people/person-fields.ts";
-import type { ReleaseMode, User } from "../../domain/people/user.ts";
-import {
-  isPin,
-  isTotalLabel,
-  parseAmountCell,
-  parseYesNoCell,
-  unwrapCode,
-} from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+} from "#domain/people/person-fields.ts";
+import type { ReleaseMode, User } from "#domain/people/user.ts";
+import { isPin, isTotalLabel, parseAmountCell, parseYesNoCell, unwrapCode } from "#runtime/sheets/cells.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   type CellProblem,
   cellsOfField,
@@ -24,10 +19,9 @@ import {
   listDamagedCells,
   type RefusedCell,
   truncateCell,
-} from "../../runtime/sheets/table.ts";
-import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
-import { hasField, type ImportedList, maxListedNameLength } from "./columns.ts";
-import type { ImportField } from "./import-fields.ts";
+} from "#runtime/sheets/table.ts";
+import { hasField, type ImportedList, maxListedNameLength } from "./reading/columns.ts";
+import type { ImportField } from "./reading/import-fields.ts";
 
 /** Whose account a row is, and until when. */
 export interface RowIdentity {

@@ -1,7 +1,7 @@
 // Remembers who left work for later, so that a new key or user with the same name does not inherit it.
-import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
 
 type Queries = Pick<Accounting, "query">;
 

@@ -1,11 +1,11 @@
 // Takes from a machine's counters those by which a lessor bills. Pure.
-import { defined } from "../../domain/defined.ts";
-import { isLarge } from "../../domain/jobs/paper-size.ts";
-import type { SizedKind } from "../../domain/printers/counter-names.ts";
-import type { MeterCounters } from "../../domain/printers/meter-reading.ts";
-import { paperOfRow, type RowPapers, type SizeRow } from "../../domain/printers/size-rows.ts";
-import { sumAll } from "../../domain/sum.ts";
-import type { MachineCounters } from "../../printing/printers/snmp/machine-counters.ts";
+import { defined } from "#domain/defined.ts";
+import { isLarge } from "#domain/jobs/paper/paper-size.ts";
+import type { SizedKind } from "#domain/printers/counter-names.ts";
+import type { MeterCounters } from "#domain/printers/meter-reading.ts";
+import { paperOfRow, type RowPapers, type SizeRow } from "#domain/printers/size-rows.ts";
+import { sumAll } from "#domain/sum.ts";
+import type { MachineCounters } from "#printing/printers/snmp/machine-counters.ts";
 
 const subtract = (total?: number, part?: number): number | undefined =>
   total === undefined || part === undefined || part > total ? undefined : total - part;

@@ -1,5 +1,5 @@
 // Handlers for meter readings and toner.
-import type { Handlers } from "../../http/handler.ts";
+import type { Handlers } from "#http/handler.ts";
 import { listReadings, listToner } from "./readings.ts";
 import type { routes } from "./routes.ts";
 

@@ -1,7 +1,7 @@
 // Meter readings: each device's own counters and supplies, once a day in the ledger; and toner in days.
-import type { StartupCore } from "../../core.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import type { PrintersService } from "../printers/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { PrintersService } from "#features/printers/index.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
 import { withIppFallback } from "./ipp-fallback.ts";
 import { MeterRounds } from "./meter-rounds.ts";
 import { createMeterReader } from "./snmp-meter.ts";

@@ -1,9 +1,9 @@
 // Reads over IPP the printers whose counters SNMP does not give.
-import type { Core } from "../../core.ts";
-import { addDays, dateAt } from "../../domain/calendar.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { ippMeterSource } from "../../domain/printers/meter-reading.ts";
-import type { PrintersService } from "../printers/index.ts";
+import type { Core } from "#core.ts";
+import { addDays, dateAt } from "#domain/calendar.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { ippMeterSource } from "#domain/printers/meter-reading.ts";
+import type { PrintersService } from "#features/printers/index.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 
 /** IPP readings cannot be compared with SNMP ones, so IPP takes over only after this many days without SNMP. */

@@ -1,18 +1,14 @@
 // Finds meter readings in the ledger, and the toner's forecast in the state.
-import type { MeterPeriod } from "../../books/meter-readings.ts";
-import type { Core } from "../../core.ts";
-import type { Period } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import {
-  type ChainedReading,
-  listMeterSteps,
-  type MeterBreakCause,
-} from "../../domain/printers/meter-reading.ts";
-import { listMeteredDevices, type MeteredDevice } from "../../domain/printers/metered-device.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { forecastToner, isToOrder } from "../../domain/printers/toner-forecast.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { flatMapInTurns } from "../../runtime/event-loop.ts";
+import type { MeterPeriod } from "#books/reports/meter-readings.ts";
+import type { Core } from "#core.ts";
+import type { Period } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type ChainedReading, listMeterSteps, type MeterBreakCause } from "#domain/printers/meter-reading.ts";
+import { listMeteredDevices, type MeteredDevice } from "#domain/printers/metered-device.ts";
+import { forecastToner, isToOrder } from "#domain/printers/toner-forecast.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayAt } from "#runtime/days.ts";
+import { flatMapInTurns } from "#runtime/event-loop.ts";
 import type { TonerView } from "./routes.ts";
 
 /** A reading a day for forty years. */

@@ -1,8 +1,8 @@
 // Routes for the devices' meter readings and for how long their toner lasts.
 import { z } from "zod";
-import { meterBreakCauses } from "../../domain/printers/meter-reading.ts";
-import { defineRoutes } from "../../http/route.ts";
-import { meterReading } from "../../http/schemas/meter-reading.ts";
+import { meterBreakCauses } from "#domain/printers/meter-reading.ts";
+import { defineRoutes } from "#http/route.ts";
+import { meterReading } from "#http/schemas/meter-reading.ts";
 
 const maxListedReadings = 5_000;
 

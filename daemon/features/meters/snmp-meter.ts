@@ -1,19 +1,19 @@
 // Reads a device's counters, serial number and supplies over SNMP.
-import type { StartupCore } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { MeterValues } from "../../domain/printers/meter-reading.ts";
-import type { MeteredDevice } from "../../domain/printers/metered-device.ts";
-import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
-import { type AgentReader, CounterAgent } from "../../printing/printers/snmp/counter-agent.ts";
+import type { StartupCore } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { MeterValues } from "#domain/printers/meter-reading.ts";
+import type { MeteredDevice } from "#domain/printers/metered-device.ts";
+import { createAccessList } from "#printing/printers/snmp/accesses.ts";
+import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
+import { type AgentReader, CounterAgent } from "#printing/printers/snmp/counter-agent.ts";
 import {
   readMachineCounters,
   readReportedMaker,
   readRowPapers,
-} from "../../printing/printers/snmp/machine-counters.ts";
-import { copierMakers } from "../../printing/printers/snmp/makers/registry.ts";
-import { readInventory } from "../../printing/printers/snmp/reader.ts";
-import { createAccessList } from "../../printing/printers/snmp/accesses.ts";
-import { isFault } from "../../runtime/faults.ts";
+} from "#printing/printers/snmp/machine-counters.ts";
+import { copierMakers } from "#printing/printers/snmp/makers/registry.ts";
+import { readInventory } from "#printing/printers/snmp/reader.ts";
+import { isFault } from "#runtime/faults.ts";
 import { toMeterCounters } from "./billed-counters.ts";
 
 /** Resolves to undefined if the device does not answer to the end, or has no counter. */

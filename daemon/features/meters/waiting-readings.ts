@@ -1,9 +1,9 @@
 // Keeps on disk the readings that the cluster has not taken yet, because this box is cut off.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { Core } from "../../core.ts";
-import { isSoundReading, type MeterReading } from "../../domain/printers/meter-reading.ts";
-import { isMissing, replaceFile } from "../../runtime/files.ts";
+import type { Core } from "#core.ts";
+import { isSoundReading, type MeterReading } from "#domain/printers/meter-reading.ts";
+import { isMissing, replaceFile } from "#runtime/files.ts";
 
 /** Twenty printers for a hundred days. */
 export const maxWaitingReadings = 2_000;

@@ -1,6 +1,6 @@
 // French texts for meter readings and toner.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { meters as english } from "./words.en.ts";
 
 export const meters: Translation<typeof english> = {

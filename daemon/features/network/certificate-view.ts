@@ -1,14 +1,14 @@
 // The certificate of the box as the API shows it.
 
-import { formatDate } from "../../words/format.ts";
-import type { CupsPin } from "./certificates/cups-computers.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Language, say } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import { formatDate } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { AcmeProblem } from "./certificates/acme.ts";
+import type { CupsPin } from "./certificates/cups-computers.ts";
+import { findEncryptedOrigin, listPlainTraffic } from "./encryption.ts";
 import type { CertificateView } from "./routes/certificate.ts";
 import type { NetworkContext } from "./service.ts";
-import { findEncryptedOrigin, listPlainTraffic } from "./encryption.ts";
-import { describeFeatureProblem } from "../../words/connection-failure.ts";
 
 /** `stopping` are the computers at all boxes that a change has just put at risk. */
 export function buildCertificateView(

@@ -1,8 +1,8 @@
 // Connectivity tests for the console's network page: name server and time server. Each returns its
 // result within seconds.
 import { lookup, Resolver } from "node:dns/promises";
-import type { Clock } from "../../runtime/clock.ts";
-import { type NetworkTestResult, parseHostAndPort } from "../../runtime/network-test.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type NetworkTestResult, parseHostAndPort } from "#runtime/network/network-test.ts";
 import { type NtpAnswer, queryTimeServer } from "./sntp.ts";
 
 /** The timeout per test, kept short because an administrator is waiting. */

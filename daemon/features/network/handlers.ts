@@ -1,16 +1,16 @@
 // The API handlers of the network feature.
-import { carriesLogins, findClientNetwork, openNetworks } from "../../domain/access/place-networks.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
-import type { Language } from "../../words/say.ts";
+import { carriesLogins, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
+import type { Language } from "#words/say.ts";
 import { buildCertificateView, describeStoppedComputers } from "./certificate-view.ts";
 import { validateAcmeSettings } from "./certificates/acme-settings.ts";
-import { buildConfirmationAddress, networkView, toClockView } from "./network-view.ts";
 import type { CertificateChange } from "./certificates/certificate-selection.ts";
+import { buildConfirmationAddress, networkView, toClockView } from "./network-view.ts";
 import { linkOrigin } from "./public-origin.ts";
-import type { routes } from "./routes.ts";
 import type { CertificateView } from "./routes/certificate.ts";
+import type { routes } from "./routes.ts";
 import type { NetworkContext } from "./service.ts";
 import { describeUncoveredHosts } from "./uncovered-hosts.ts";
 

@@ -1,18 +1,18 @@
 // The network feature: the box's network settings and its TLS certificate.
 
-import type { ClusterAccess } from "../../boxes/engine.ts";
-import { keys } from "../../state/keys.ts";
-import { reachOtherBoxes, serveOtherBoxes } from "./certificates/certificate-peers.ts";
-import { SiteCertificate } from "./certificates/site-certificate.ts";
-import { readEnvironment } from "../../../config/index.ts";
-import type { StartupCore } from "../../core.ts";
-import { announcedEndpoint, type ListenAddresses, usesTls } from "../../settings/listen-addresses.ts";
-import { type Addresses, isExternalHost } from "../../runtime/addresses.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { sealSettingsAfterUpgrade } from "../../settings/settings-sealing.ts";
+import type { ClusterAccess } from "#boxes/engine.ts";
+import { readEnvironment } from "#config/index.ts";
+import type { StartupCore } from "#core.ts";
+import { type Addresses, isExternalHost } from "#runtime/network/addresses.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { announcedEndpoint, type ListenAddresses, usesTls } from "#settings/listen-addresses.ts";
+import { encryptSettingsAfterUpgrade } from "#settings/settings-encryption.ts";
+import { keys } from "#state/storage/keys.ts";
 import { CertificateFiles } from "./certificates/certificate-files.ts";
+import { reachOtherBoxes, serveOtherBoxes } from "./certificates/certificate-peers.ts";
 import { Certificates } from "./certificates/certificate-selection.ts";
 import { keepCertificate, keepCupsPins } from "./certificates/kept-certificate.ts";
+import { SiteCertificate } from "./certificates/site-certificate.ts";
 import { createSiteNetwork } from "./network-api-adapter.ts";
 import { openNetwork } from "./network-changes.ts";
 import { publicAddresses } from "./public-addresses.ts";
@@ -67,7 +67,7 @@ export async function start(
     log: log.child("network"),
   });
   shutdown.add("network", () => network.stop());
-  await sealSettingsAfterUpgrade(core, () => new CertificateFiles(core.data).sealSecrets());
+  await encryptSettingsAfterUpgrade(core, () => new CertificateFiles(core.data).encryptSecrets());
   const certificates = await Certificates.open({
     ...core,
     boxName: config.box.name,

@@ -1,8 +1,8 @@
 // Adapts the network module for the API, which shows, tests and changes the site's network.
 
-import type { Config } from "../../../config/index.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type NetworkTestResult, parseHostAndPort } from "../../runtime/network-test.ts";
+import type { Config } from "#config/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type NetworkTestResult, parseHostAndPort } from "#runtime/network/network-test.ts";
 import { applianceTimeService, testBoxName, testNameLookup, testTimeServer } from "./connectivity-tests.ts";
 import type { Network } from "./network-changes.ts";
 import { type NetworkFacts, readMaxRootDistanceMs, readNetworkFacts } from "./network-config-reader.ts";
@@ -40,7 +40,7 @@ export const createSiteNetwork = (
     return testBoxName(name, [...own, ...others.map((address) => parseHostAndPort(address, 0).host)]);
   },
   trySyslog: async (address) =>
-    (await import("../../runtime/syslog.ts")).testSyslog({
+    (await import("#runtime/logs/syslog.ts")).testSyslog({
       address,
       boxName: () => currentConfig().box.name,
       clock,

@@ -3,11 +3,11 @@
 // between, so that a mistake cannot make the box unreachable.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { isSameSecret } from "../../runtime/same-secret.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import { replaceFile } from "#runtime/files.ts";
 import {
   formatLinkFile,
   formatTimeFile,

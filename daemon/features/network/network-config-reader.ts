@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
-import { defined } from "../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 
 export interface NetworkFacts {
   readonly name: string;

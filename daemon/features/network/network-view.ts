@@ -1,17 +1,17 @@
 // The network, the clock and the results of tests as the API shows them.
 
-import { parseCertificates } from "../../../config/index.ts";
-import { type ClockTrust, ownTrustOf } from "../../domain/boxes/clock-trust.ts";
-import { defined } from "../../domain/defined.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { NetworkTestResult } from "../../runtime/network-test.ts";
-import { formatDuration } from "../../words/format.ts";
-import { fill, type Key, type Language } from "../../words/index.ts";
+import { parseCertificates } from "#config/index.ts";
+import { type ClockTrust, ownTrustOf } from "#domain/boxes/clock-trust.ts";
+import { defined } from "#domain/defined.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import type { NetworkTestResult } from "#runtime/network/network-test.ts";
+import { formatDuration } from "#words/format.ts";
+import { fill, type Key, type Language } from "#words/index.ts";
+import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import { commonNameOf } from "./certificates/bundle.ts";
 import { ownOrigin, publicAddressOf } from "./public-origin.ts";
 import type { ClockView, networkRoutes } from "./routes/network.ts";
 import type { NetworkContext } from "./service.ts";
-import { describeFeatureProblem } from "../../words/connection-failure.ts";
 
 export function describeTestResult(language: Language, { code, facts = {} }: NetworkTestResult): string {
   if (code === "unreachable")

@@ -1,7 +1,7 @@
 // Converts network settings to and from the drop-in files for systemd-networkd and systemd-timesyncd. Pure.
 import { isIP, isIPv4 } from "node:net";
-import { defined } from "../../domain/defined.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 
 /** Network settings of an appliance. */
 export interface NetworkPlan {

@@ -1,6 +1,6 @@
 // Tests, from this box, whether the public address leads to the place's own pages.
-import { parsePublicAddress } from "../../domain/boxes/public-address.ts";
-import { type NetworkTestResult, toFailedTest } from "../../runtime/network-test.ts";
+import { parsePublicAddress } from "#domain/boxes/public-address.ts";
+import { type NetworkTestResult, toFailedTest } from "#runtime/network/network-test.ts";
 import { publicAddressOf } from "./public-origin.ts";
 import type { NetworkContext } from "./service.ts";
 

@@ -1,8 +1,8 @@
 // Converts the addresses on which a box listens to those shown to users.
 
-import { defined } from "../../domain/defined.ts";
-import type { ListenAddresses } from "../../settings/listen-addresses.ts";
-import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
+import { defined } from "#domain/defined.ts";
+import { type Addresses, pageAddress } from "#runtime/network/addresses.ts";
+import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 
 /**

@@ -1,7 +1,7 @@
 // The origin of every link that a box hands out: in mails, on paper, in QR codes and to other services.
-import type { Core } from "../../core.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import { pageAddress } from "../../runtime/addresses.ts";
+import type { Core } from "#core.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { pageAddress } from "#runtime/network/addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 import type { NetworkContext } from "./service.ts";
 

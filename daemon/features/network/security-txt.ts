@@ -1,10 +1,10 @@
 // Serves /.well-known/security.txt (RFC 9116), which says where to report a flaw found at this box.
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { dayMs } from "../../domain/time-units.ts";
-import { dateOf } from "../../runtime/clock.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { toFullLanguage } from "#words/index.ts";
 import { linkOrigin } from "./public-origin.ts";
 import type { NetworkContext } from "./service.ts";
-import { toFullLanguage } from "../../words/index.ts";
 
 /** The file is written from the settings at each request, so a copy of it need not last long. */
 const validMs = 30 * dayMs;

@@ -1,7 +1,7 @@
 // The dependencies that the network and certificate handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { Addresses } from "../../runtime/addresses.ts";
+import type { Core } from "#core.ts";
+import type { Addresses } from "#runtime/network/addresses.ts";
 import type { Certificates } from "./certificates/certificate-selection.ts";
 import type { SiteNetwork } from "./network-api-adapter.ts";
 

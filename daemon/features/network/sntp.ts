@@ -1,7 +1,7 @@
 // Queries a time server once to measure this clock's offset (SNTP, RFC 4330 §5; packet format in RFC 5905
 // §7.3). It does not set the clock.
 import { createSocket } from "node:dgram";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /** Seconds from 1900, where NTP counts from, to 1970. */
 const ntpEpochOffset = 2_208_988_800;

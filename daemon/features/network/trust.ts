@@ -1,8 +1,8 @@
 // Serves what clients need to trust this box: its authority's certificate, ACME challenge responses and the
 // HSTS header.
 import type { FastifyInstance } from "fastify";
+import { dayMs } from "#domain/time-units.ts";
 import type { NetworkContext } from "./service.ts";
-import { dayMs } from "../../domain/time-units.ts";
 
 type Authority = NonNullable<ReturnType<NetworkContext["certificates"]["authority"]>>;
 

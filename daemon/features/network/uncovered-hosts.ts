@@ -1,6 +1,6 @@
 // Tells an administrator, before a name or address is set, that the box's authority does not permit it.
 import { isIP } from "node:net";
-import { type Language, say } from "../../words/index.ts";
+import { type Language, say } from "#words/index.ts";
 import { isDnsName } from "./certificates/host-names.ts";
 import type { NetworkService } from "./service.ts";
 

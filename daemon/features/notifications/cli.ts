@@ -2,16 +2,16 @@
 // 365 or Google.
 import {
   type Arguments,
-  command,
   type Context,
+  command,
   flag,
   noun,
   type Output,
   type Pair,
   text,
   textFile,
-} from "../../cli/declare.ts";
-import { defined } from "../../domain/defined.ts";
+} from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import type { OAuthSetup, OAuthTrialView } from "./routes/mail-oauth.ts";
 
 const mailboxOptions = {

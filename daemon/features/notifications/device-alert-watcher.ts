@@ -2,20 +2,20 @@
 // stopped, needs a supply such as toner, or does not answer.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { defined } from "#domain/defined.ts";
+import type { CommandId } from "#domain/ids.ts";
 import {
   type Alert,
   type AlertDevice,
   type AlertFacts,
   derivePrinterAlerts,
   isSameAlert,
-} from "../../domain/reports/alert.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { type Command, levelOfCommand } from "../../state/commands.ts";
+} from "#domain/reports/alert.ts";
+import { isFault } from "#runtime/faults.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { type Command, levelOfCommand } from "#state/commands.ts";
 import type { NotificationsContext } from "./service.ts";
 
 /** Polling interval. An alert is recorded once two polls have seen it. */

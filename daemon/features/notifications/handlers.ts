@@ -1,10 +1,10 @@
 // The API handlers of the notifications feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { isPushService } from "../../domain/reports/push-address.ts";
-import type { Handlers } from "../../http/handler.ts";
-import type { AccountState } from "../../runtime/mail/account-health.ts";
-import type { Language } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { isPushService } from "#domain/reports/push-address.ts";
+import type { Handlers } from "#http/handler.ts";
+import type { AccountState } from "#runtime/mail/account-health.ts";
+import type { Language } from "#words/index.ts";
 import {
   describeMailFailure,
   describeMailQueue,

@@ -1,5 +1,5 @@
 // Notifications: alerts about printers and boxes, and messages to people by mail and web push.
-import type { StartupCore } from "../../core.ts";
+import type { StartupCore } from "#core.ts";
 import { watchAlerts } from "./device-alert-watcher.ts";
 import { startMailSender } from "./mail-queue-sender.ts";
 import type { NotificationsNeeds } from "./service.ts";

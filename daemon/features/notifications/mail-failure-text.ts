@@ -1,12 +1,11 @@
 // Says in the reader's language why mail did not leave or a mailbox was not read, and what to do about it.
-import { defined } from "../../domain/defined.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { MailFailure } from "../../runtime/mail/mail-failure.ts";
-import type { QueueOutlook } from "../../runtime/mail/outgoing-mail-queue.ts";
-import { explainConnectionLine } from "../../words/connection-failure.ts";
-import { formatWhen } from "../../words/format.ts";
-import { fill, isKey, type Language, say } from "../../words/say.ts";
-import { describeFeatureProblem } from "../../words/connection-failure.ts";
+import { defined } from "#domain/defined.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { MailFailure } from "#runtime/mail/mail-failure.ts";
+import type { QueueOutlook } from "#runtime/mail/outgoing-mail-queue.ts";
+import { formatWhen } from "#words/format.ts";
+import { describeFeatureProblem, explainConnectionLine } from "#words/problems/connection-failure.ts";
+import { fill, isKey, type Language, say } from "#words/say.ts";
 
 /** Returns the reason as a part of a sentence. */
 export const describeMailProblem = (language: Language, { problem }: MailFailure): string =>

@@ -1,16 +1,16 @@
 // Tries, saves and ends mail through Microsoft 365 or Google.
-import { type Config, listChangedValues } from "../../../config/index.ts";
-import type { Core } from "../../core.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { changeSettings } from "../../http/change-settings.ts";
-import { CloudTokens } from "../../runtime/clouds/cloud-tokens.ts";
-import { listUnread } from "../../runtime/mail/received/imap-connection.ts";
-import { WatchedMailbox } from "../../runtime/mail/received/watched-mailbox.ts";
-import { MailServers } from "../../runtime/mail/servers.ts";
-import type { Mail } from "../../runtime/mail/smtp.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { findStrayOAuthSecret, oauthSecret } from "../../settings/server-passwords.ts";
-import { type Language, say } from "../../words/index.ts";
+import { type Config, listChangedValues } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { changeSettings } from "#http/change-settings.ts";
+import { CloudTokens } from "#runtime/clouds/cloud-tokens.ts";
+import { listUnread } from "#runtime/mail/received/imap-connection.ts";
+import { WatchedMailbox } from "#runtime/mail/received/watched-mailbox.ts";
+import { MailServers } from "#runtime/mail/servers.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { findStrayOAuthSecret, oauthSecret } from "#settings/server-passwords.ts";
+import { type Language, say } from "#words/index.ts";
 import { describeMailFailure } from "./mail-failure-text.ts";
 import { withOAuth, withoutOAuth } from "./mail-oauth-setup.ts";
 import type { MailTrialResult, OAuthSetup, OAuthTrialView } from "./routes/mail-oauth.ts";

@@ -1,9 +1,9 @@
 // Mail through Microsoft 365 or Google: translates between the few things that an administrator enters and the
 // settings of the application, the mail server and the mailbox.
-import { type Config, defaultConfig } from "../../../config/index.ts";
-import { defined } from "../../domain/defined.ts";
-import { findMailbox, listMailServers, type MailAccount } from "../../runtime/mail/mail-accounts.ts";
-import { providerServers } from "../../runtime/mail/mail-providers.ts";
+import { type Config, defaultConfig } from "#config/index.ts";
+import { defined } from "#domain/defined.ts";
+import { findMailbox, listMailServers, type MailAccount } from "#runtime/mail/mail-accounts.ts";
+import { providerServers } from "#runtime/mail/mail-providers.ts";
 import type { OAuthSetup, OAuthSetupView } from "./routes/mail-oauth.ts";
 
 const findFirstServer = ({ mail }: Config): MailAccount | undefined =>

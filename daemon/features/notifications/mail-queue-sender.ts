@@ -1,28 +1,29 @@
 // Sends queued incident mails, and users' notifications by mail or push. Each is sent by the one box that
 // claims it.
-import type { Core } from "../../core.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { asksForAnswer } from "../../domain/jobs/job-question.ts";
-import { maySeePrinter } from "../../domain/access/role-permissions.ts";
+
 import { hash } from "node:crypto";
-import { type MailOrder, mailWays, type RecoveryNotice } from "../../domain/reports/mail-queue.ts";
+import type { Core } from "#core.ts";
+import { maySeePrinter } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { asksForAnswer } from "#domain/jobs/job-question.ts";
+import { roles } from "#domain/people/user.ts";
+import { type MailOrder, mailWays, type RecoveryNotice } from "#domain/reports/mail-queue.ts";
 import {
   approvalStepOf,
   isAboutBudget,
   isAboutNewCard,
   type Message,
-} from "../../domain/reports/user-notification.ts";
-import { roles } from "../../domain/people/user.ts";
-import { defined } from "../../domain/defined.ts";
-import { minuteMs } from "../../domain/time-units.ts";
-import { isAboutOneMail } from "../../runtime/mail/mail-failure.ts";
-import type { Mail } from "../../runtime/mail/smtp.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import { formatWhen } from "../../words/format.ts";
-import { fill, type Language, say, toFullLanguage } from "../../words/index.ts";
-import { messageSentence } from "../../words/messages.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import { publicOrigin } from "../network/index.ts";
+} from "#domain/reports/user-notification.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { publicOrigin } from "#features/network/index.ts";
+import { isAboutOneMail } from "#runtime/mail/mail-failure.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { formatWhen } from "#words/format.ts";
+import { fill, type Language, say, toFullLanguage } from "#words/index.ts";
+import { messageSentence } from "#words/messages.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import { findRecipientsByRole } from "./mail-recipients.ts";
 import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";

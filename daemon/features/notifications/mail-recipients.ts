@@ -1,7 +1,7 @@
 // Finds the users who get administrative mails because of their role.
 
-import type { Core } from "../../core.ts";
-import type { Role, User } from "../../domain/people/user.ts";
+import type { Core } from "#core.ts";
+import type { Role, User } from "#domain/people/user.ts";
 
 type UserWithEmail = User & { readonly email: string };
 

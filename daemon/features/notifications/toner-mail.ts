@@ -1,7 +1,7 @@
 // Writes the mail that asks to order toner, with what a supplier wants to know.
-import type { MailOrder } from "../../domain/reports/mail-queue.ts";
-import { type Language, say } from "../../words/index.ts";
-import { supplyName, tonerDaysText } from "../../words/supplies.ts";
+import type { MailOrder } from "#domain/reports/mail-queue.ts";
+import { type Language, say } from "#words/index.ts";
+import { supplyName, tonerDaysText } from "#words/printing/supplies.ts";
 
 export function buildTonerMail(
   language: Language,

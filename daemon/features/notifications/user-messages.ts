@@ -1,9 +1,9 @@
 // Lists a user's messages as sentences, and works out how the user is notified of each event.
-import type { Core } from "../../core.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isMessageCurrent, type Message, noticeEvents } from "../../domain/reports/user-notification.ts";
-import { type Language, say } from "../../words/index.ts";
-import { messageSentence } from "../../words/messages.ts";
+import type { Core } from "#core.ts";
+import type { User } from "#domain/people/user.ts";
+import { isMessageCurrent, type Message, noticeEvents } from "#domain/reports/user-notification.ts";
+import { type Language, say } from "#words/index.ts";
+import { messageSentence } from "#words/messages.ts";
 
 export const listCurrentMessages = ({ accounting, clock }: Core, me: User): Message[] =>
   accounting

@@ -1,9 +1,9 @@
 // Polls providers for refunds and chargebacks for 13 months after each payment, because a box that is not
 // reachable from the internet gets no notifications.
-import { type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
-import { type Payment, reversalWindowMs } from "../../domain/money/payment.ts";
-import { dayMs, weekMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { type PaymentId, paymentPrefixAt } from "#domain/ids.ts";
+import { type Payment, reversalWindowMs } from "#domain/money/payment.ts";
+import { dayMs, weekMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Bookkeeper } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import type { PaymentReportLog } from "./report-log.ts";

@@ -1,12 +1,12 @@
 // Begins a user's online payment.
 
-import { refuse } from "../../domain/refusal.ts";
-import { hasPermission } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
-import type { Call } from "../../http/handler.ts";
-import { type Language, say } from "../../words/index.ts";
-import { publicOrigin, linkOrigin } from "../network/index.ts";
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import type { User } from "#domain/people/user.ts";
+import { refuse } from "#domain/refusal.ts";
+import { linkOrigin, publicOrigin } from "#features/network/index.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import type { Call } from "#http/handler.ts";
+import { type Language, say } from "#words/index.ts";
 import type { paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 

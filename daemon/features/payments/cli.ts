@@ -1,9 +1,9 @@
 // Commands `payment`: contracts with providers, payments on the web, and findings that need an administrator.
-import { mentionOlder } from "../../cli/all-pages.ts";
+import { mentionOlder } from "#cli/all-pages.ts";
 import {
   amount,
-  command,
   type Context,
+  command,
   flag,
   noun,
   parseAmount,
@@ -11,8 +11,8 @@ import {
   texts,
   upload,
   usageError,
-} from "../../cli/declare.ts";
-import { formatSkippedInput } from "../../cli/list-files.ts";
+} from "#cli/declare.ts";
+import { formatSkippedInput } from "#cli/list-files.ts";
 import type { ContractTrialView } from "./routes/contracts.ts";
 
 const contractVerbs = [

@@ -1,9 +1,10 @@
 // Tests a payment contract against its provider, and translates the results into the caller's language.
-import { resultsOfTrialNotes, trialResults } from "../../domain/money/contract-trial.ts";
-import { defined } from "../../domain/defined.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { type Language, say } from "../../words/index.ts";
-import { publicOrigin } from "../network/index.ts";
+
+import { defined } from "#domain/defined.ts";
+import { resultsOfTrialNotes, trialResults } from "#domain/money/contract-trial.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { publicOrigin } from "#features/network/index.ts";
+import { type Language, say } from "#words/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
 import type { TrialNote } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";

@@ -1,9 +1,12 @@
 // Tests a payment contract by going through a payment as far as possible without paying, and notes what
 // remains untested. The checkout page is never shown or recorded.
-import type { ContractName, PaymentId } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import type { PaymentReport } from "../../domain/money/payment.ts";
-import { type Language, say } from "../../words/index.ts";
+
+import { ConnectionError } from "#domain/boxes/connection-failure.ts";
+import type { ContractName, PaymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { PaymentReport } from "#domain/money/payment.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { type Language, say } from "#words/index.ts";
 import type {
   CheckoutRequest,
   PaymentProvider,
@@ -12,8 +15,6 @@ import type {
   StartedPayment,
   TrialNote,
 } from "./provider-interface.ts";
-import { ConnectionError } from "../../domain/boxes/connection-failure.ts";
-import type { Refusal } from "../../domain/refusal.ts";
 
 /**
  * A request to test a payment contract (the site's account with a payment provider). A request from a box

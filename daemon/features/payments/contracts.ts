@@ -1,13 +1,13 @@
 // Checks, saves and removes the contracts with payment providers.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ContractName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { PaymentContract } from "../../domain/money/payment.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { HandlerInput } from "../../http/route.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { isSafeAddress } from "../sign-in/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { ContractName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { PaymentContract } from "#domain/money/payment.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isSafeAddress } from "#features/sign-in/index.ts";
+import type { HandlerInput } from "#http/route.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { PaymentProvider, ProviderCredentials } from "./provider-interface.ts";
 import { findPaymentProvider, paymentProviders } from "./registry.ts";
 import type { contractRoutes } from "./routes/contracts.ts";
@@ -24,7 +24,7 @@ function buildCredentials(
   const sealed = accounting.query({ name: "payment-secrets", contract });
   return Object.fromEntries(
     fields.map(({ name, secret, options }) => {
-      const stored = secret && sealed[name] !== undefined ? secrets.unseal(sealed[name]) : undefined;
+      const stored = secret && sealed[name] !== undefined ? secrets.decrypt(sealed[name]) : undefined;
       return [name, typed[name] || stored || options?.[0]?.value];
     }),
   );
@@ -60,7 +60,7 @@ const plainFields = ({ fields }: PaymentProvider, credentials: ProviderCredentia
   );
 
 /** Encrypts the typed secrets, and those of `saved` that stay valid at any address. */
-const sealSecrets = (
+const encryptSecrets = (
   { secrets }: Core,
   { fields }: PaymentProvider,
   typed: ProviderCredentials,
@@ -69,7 +69,7 @@ const sealSecrets = (
   Object.fromEntries(
     fields.flatMap(({ name, secret, neverSent }) => {
       const value = typed[name] || (neverSent && saved[name]);
-      return secret && value ? [[name, secrets.seal(value)]] : [];
+      return secret && value ? [[name, secrets.encrypt(value)]] : [];
     }),
   );
 
@@ -93,7 +93,7 @@ export async function saveContract(
   const account = buildCredentials(core, name, provider, { ...before?.fields, ...typed });
   const refused = validateCredentials(provider, account, typed, before?.provider === of);
   if (refused) return refused;
-  const secrets = sealSecrets(
+  const secrets = encryptSecrets(
     core,
     provider,
     typed,

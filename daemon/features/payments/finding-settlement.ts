@@ -1,11 +1,11 @@
 // Settles a payment finding, with or without credit for a user.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { noSuchUser } from "../../http/find-user.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { Money } from "#domain/money/money.ts";
+import { noSuchUser } from "#http/find-user.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { paymentFindingRoutes } from "./routes/payment-findings.ts";
 
 type Settlement = Call<

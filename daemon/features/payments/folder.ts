@@ -1,7 +1,7 @@
 // A folder of small private files that survive a power cut. It is created on the first write.
 import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile, syncDirectory } from "../../runtime/files.ts";
+import { replaceFile, syncDirectory } from "#runtime/files.ts";
 
 /** `replace` and `append` resolve once the text is durable. */
 export interface DurableFolder {

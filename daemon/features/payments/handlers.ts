@@ -1,9 +1,9 @@
 // The API handlers of the payments feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { userCreditSize } from "../../http/approvals/request-size.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { publicOrigin, publicAddressOf } from "../network/index.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { publicAddressOf, publicOrigin } from "#features/network/index.ts";
+import { userCreditSize } from "#http/approvals/request-size.ts";
+import type { Handlers } from "#http/handler.ts";
 import { beginCheckout } from "./checkout.ts";
 import { runContractTrial } from "./contract-trial-view.ts";
 import { removeContract, saveContract } from "./contracts.ts";

@@ -1,15 +1,15 @@
 // Payments on the web: contracts with providers, their notifications, and their statements.
 
-import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { Engine } from "../../boxes/engine.ts";
-import type { StartupCore } from "../../core.ts";
+import type { OpenLedger } from "#books/ledger-reader.ts";
+import type { Engine } from "#boxes/engine.ts";
+import type { StartupCore } from "#core.ts";
 import { OnlinePayments } from "./online-payments.ts";
 import { forwardPaymentsToVoters, servePayments } from "./remote-payments.ts";
 import type { PaymentsService } from "./service.ts";
 
+export { runContractTrial } from "./contract-trial-view.ts";
 export { handlers } from "./handlers.ts";
 export { addPaymentCallbacks, isPaymentCallback } from "./provider-endpoints.ts";
-export { runContractTrial } from "./contract-trial-view.ts";
 export { findPaymentProvider } from "./registry.ts";
 export type { PaymentsService } from "./service.ts";
 

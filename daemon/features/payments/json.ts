@@ -1,5 +1,5 @@
 // Helpers for reading payment providers' JSON without trusting its shape.
-import { parseLimitedJson } from "../../runtime/json-limits.ts";
+import { parseLimitedJson } from "#runtime/formats/json-limits.ts";
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 

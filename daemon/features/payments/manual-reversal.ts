@@ -1,10 +1,10 @@
 // Takes back the credit of a payment whose refund or chargeback an operator enters by hand.
-import type { Core } from "../../core.ts";
-import { reversalCommandId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { reversalCommandId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
 
 /**
  * Reverses a payment up to `total`. That amount includes earlier reversals, so entering the same total again

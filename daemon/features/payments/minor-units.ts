@@ -1,7 +1,7 @@
 // Converts amounts to and from the integer minor units that payment providers use. Each provider has its own
 // table of decimals per currency, which can differ from ISO 4217 and from the display format.
-import { assert } from "../../domain/bug.ts";
-import { currencyUnit, type Money, money } from "../../domain/money/money.ts";
+import { assert } from "#domain/bug.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { UnreadableResponse } from "./provider-interface.ts";
 
 /** The value of one minor unit, such as a cent for 2 decimals. */

@@ -1,11 +1,11 @@
 // Keeps each acknowledged payment notification on disk until it is booked or recorded as a problem for an
 // administrator, because providers never resend some notifications. They are stored encrypted, since they
 // name the payer.
-import type { ContractName } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { ContractName } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
 import type { NotificationResult, PaymentNotification } from "./provider-interface.ts";
 import type { LoggedReport } from "./report-log.ts";
@@ -44,7 +44,7 @@ export interface InboxBacklog {
 }
 
 interface InboxParts extends FolderParts {
-  readonly secrets: Pick<Secrets, "seal" | "unseal">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt">;
   readonly clock: Pick<Clock, "now">;
   readonly random: Random;
   readonly log: Pick<Log, "error">;
@@ -88,7 +88,7 @@ export class NotificationInbox {
       ...entry,
       id: uuidv7(at, random),
       at,
-      sealed: secrets.seal(JSON.stringify(notification)),
+      sealed: secrets.encrypt(JSON.stringify(notification)),
     };
     await this.#folder.replace(`${stored.id}.json`, JSON.stringify(stored));
     this.#add(stored);
@@ -110,7 +110,7 @@ export class NotificationInbox {
    * verification.
    */
   open({ sealed, query = "", body = "", signature = "" }: StoredNotification): PaymentNotification {
-    const text = sealed === undefined ? undefined : this.#parts.secrets.unseal(sealed);
+    const text = sealed === undefined ? undefined : this.#parts.secrets.decrypt(sealed);
     return text === undefined ? { query, body, signature } : (JSON.parse(text) as PaymentNotification);
   }
 

@@ -1,13 +1,13 @@
 // Handles one notification from a payment provider, on a voting box. The result is a booking, a problem
 // recorded for an administrator (a finding), or a refusal that means "retry later".
 import { hash } from "node:crypto";
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { type ContractName, type PaymentId, paymentTime } from "../../domain/ids.ts";
-import type { PaymentContract, PaymentReport } from "../../domain/money/payment.ts";
-import { findingId, type PaymentFindingKind } from "../../domain/money/payment-finding.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import { type ContractName, type PaymentId, paymentTime } from "#domain/ids.ts";
+import type { PaymentContract, PaymentReport } from "#domain/money/payment.ts";
+import { findingId, type PaymentFindingKind } from "#domain/money/payment-finding.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { CheckedContent } from "./notification-inbox.ts";
 import { type Bookkeeper, paymentIdFor, type RecordResult } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";

@@ -1,13 +1,14 @@
 // Receives notifications from payment providers and processes them, on this box or through a voting box. Once
 // acknowledged, a notification stays in the inbox until it is booked, recorded as a problem for an
 // administrator (a finding), or proven forged.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ContractName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { ContractName } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { NotificationInbox, StoredNotification } from "./notification-inbox.ts";
 import {
   contractStampOf,
   type ForwardedNotification,
@@ -15,7 +16,6 @@ import {
   type NotificationHandler,
   type ProviderAccess,
 } from "./notification-processing.ts";
-import type { NotificationInbox, StoredNotification } from "./notification-inbox.ts";
 import { paymentIdFor } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import type { PaymentNotification } from "./provider-interface.ts";

@@ -2,27 +2,29 @@
 // all open payments. Observer (non-voting) boxes do not have the providers' credentials, so they delegate
 // this work to a voting box.
 import { join } from "node:path";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import { type ContractName, type PaymentId, paymentId, type UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { type Money, money } from "../../domain/money/money.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { type ContractName, type PaymentId, paymentId, type UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   isPaymentOver,
   type Payment,
   type PaymentContract,
   paymentPollIntervalMs,
-} from "../../domain/money/payment.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { dayMs, hourMs, minuteMs } from "../../domain/time-units.ts";
-import type { User } from "../../domain/people/user.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { spendableChangeFrom } from "../../state/feature-levels.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { Language } from "../../words/index.ts";
+} from "#domain/money/payment.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { sendForData } from "#runtime/outgoing/http-client.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { spendableChangeFrom } from "#state/feature-levels.ts";
+import type { Language } from "#words/index.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import { reviewPayments } from "./chargeback-polling.ts";
 import {
   type TrialOutcome,
@@ -31,13 +33,13 @@ import {
   withConnectionFailure,
 } from "./contract-trial.ts";
 import type { FolderParts } from "./folder.ts";
+import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
 import {
   type ForwardedNotification,
   isProviderFailure,
   NotificationHandler,
   type ProviderAccess,
 } from "./notification-processing.ts";
-import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
 import { PaymentNotifications } from "./notification-queue.ts";
 import { Bookkeeper } from "./payment-booking.ts";
 import { PaymentRecords, type RecordParts } from "./payment-records.ts";
@@ -51,8 +53,6 @@ import {
 } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import { PaymentReportLog } from "./report-log.ts";
-import { sendForData } from "../../runtime/outgoing/http-client.ts";
-import { placeCharges } from "../../words/place-usage.ts";
 
 export interface PaymentStart {
   readonly user: UserId;
@@ -96,7 +96,7 @@ interface OnlinePaymentsParts
   extends Pick<FolderParts, "openFolder">,
     Pick<Core, "box" | "data" | "http" | "clock" | "random" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "seal" | "unseal">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt">;
   readonly books: RecordParts["books"];
   readonly config: { readonly currency: string };
 }
@@ -382,7 +382,7 @@ export class OnlinePayments {
       provider,
       account: {
         ...contract.fields,
-        ...Object.fromEntries(sealed.map(([field, text]) => [field, secrets.unseal(text)])),
+        ...Object.fromEntries(sealed.map(([field, text]) => [field, secrets.decrypt(text)])),
       },
     };
   }

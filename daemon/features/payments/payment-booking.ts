@@ -2,10 +2,9 @@
 // payment's state, or records a problem (a finding) for an administrator to review. Every step is idempotent,
 // even if several boxes run it.
 import { hash } from "node:crypto";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { reversalRound } from "../../domain/money/booked-payment.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type ContractName,
   type PaymentId,
@@ -13,9 +12,10 @@ import {
   paymentPrefixAt,
   paymentTime,
   reversalCommandId,
-} from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../domain/money/money.ts";
+} from "#domain/ids.ts";
+import { reversalRound } from "#domain/money/booked-payment.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import {
   isPaymentOver,
   isPaymentUndone,
@@ -23,14 +23,10 @@ import {
   type Payment,
   type PaymentDoubt,
   type PaymentReport,
-} from "../../domain/money/payment.ts";
-import {
-  findingId,
-  type NewPaymentFinding,
-  type PaymentFindingKind,
-} from "../../domain/money/payment-finding.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+} from "#domain/money/payment.ts";
+import { findingId, type NewPaymentFinding, type PaymentFindingKind } from "#domain/money/payment-finding.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { PaymentReportLog } from "./report-log.ts";

@@ -1,18 +1,18 @@
 // Collects the payments that a provider's statement is compared with. They come from the ledger, so the
 // statement can be of any age.
 
-import { noContract } from "../../domain/money/booked-payment.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { userNameOf } from "../../http/person-names.ts";
-import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import { findUnused } from "../../runtime/sheets/unused.ts";
-import type { Language } from "../../words/index.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { type ContractName, type PaymentId, paymentPrefixAt } from "#domain/ids.ts";
+import { noContract } from "#domain/money/booked-payment.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { userNameOf } from "#http/person-names.ts";
+import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
+import type { Language } from "#words/index.ts";
 import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 import { readStatement } from "./statement-parser.ts";

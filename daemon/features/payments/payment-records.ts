@@ -1,18 +1,18 @@
 // Finds payments of any age. Recent payments are in the replicated store; credited payments are also in the
 // ledger.
-import type { Accounting } from "../../accounting.ts";
-import type { Books } from "../../books/index.ts";
-import { completePayment, noContract, readBookedPayment } from "../../domain/money/booked-payment.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Books } from "#books/index.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
   type ContractName,
   type PaymentId,
   paymentCreditCommandId,
   type UserId,
-} from "../../domain/ids.ts";
-import { isMoneyRow, type Row } from "../../domain/money/ledger.ts";
-import type { Payment, PaymentState } from "../../domain/money/payment.ts";
+} from "#domain/ids.ts";
+import { completePayment, noContract, readBookedPayment } from "#domain/money/booked-payment.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import type { Payment, PaymentState } from "#domain/money/payment.ts";
 import { findPaymentProvider } from "./registry.ts";
 
 export interface RecordParts {

@@ -1,9 +1,9 @@
 // Finds and lists online payments for operators.
 
-import { defined } from "../../domain/defined.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
+import { defined } from "#domain/defined.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
 import type { paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 

@@ -1,8 +1,8 @@
 // The HTTP endpoints to which payment providers send notifications, and to which browsers return from a
 // provider's checkout page.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { ContractName } from "../../domain/ids.ts";
-import { limitBodyTime } from "../../http/server.ts";
+import type { ContractName } from "#domain/ids.ts";
+import { limitBodyTime } from "#http/server.ts";
 import type { PaymentsContext } from "./service.ts";
 
 /**

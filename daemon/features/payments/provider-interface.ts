@@ -1,11 +1,12 @@
 // The interface of a payment provider: creating a checkout page and reporting a payment's status. Each
 // provider is one file in `providers/` plus one line in `registry.ts`.
-import type { TrialNoteName } from "../../domain/money/contract-trial.ts";
-import type { PaymentId } from "../../domain/ids.ts";
-import { type Money, zero } from "../../domain/money/money.ts";
-import type { PaymentMode, PaymentReport } from "../../domain/money/payment.ts";
-import type { HttpRequest, HttpResponse } from "../../runtime/outgoing/http-client.ts";
-import type { Language, FullLanguage } from "../../words/index.ts";
+
+import type { PaymentId } from "#domain/ids.ts";
+import type { TrialNoteName } from "#domain/money/contract-trial.ts";
+import { type Money, zero } from "#domain/money/money.ts";
+import type { PaymentMode, PaymentReport } from "#domain/money/payment.ts";
+import type { HttpRequest, HttpResponse } from "#runtime/outgoing/http-client.ts";
+import type { FullLanguage, Language } from "#words/index.ts";
 
 /** One input field in the form for setting up a contract with a payment provider. */
 export interface ContractField {

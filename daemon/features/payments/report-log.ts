@@ -1,10 +1,10 @@
 // A log of what payment providers reported to this box. Restoring a backup does not replace it, so payments
 // lost in the restore can be booked again. It holds ids and amounts but no names.
-import type { ContractName } from "../../domain/ids.ts";
-import { type Payment, type PaymentReport, reversalWindowMs } from "../../domain/money/payment.ts";
-import type { NewPaymentFinding } from "../../domain/money/payment-finding.ts";
-import { type Clock, dateOf } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { ContractName } from "#domain/ids.ts";
+import { type Payment, type PaymentReport, reversalWindowMs } from "#domain/money/payment.ts";
+import type { NewPaymentFinding } from "#domain/money/payment-finding.ts";
+import { type Clock, dateOf } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
 
 /**

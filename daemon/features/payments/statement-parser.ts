@@ -1,16 +1,16 @@
 // Parses a payment provider's statement by its column headers, matching rows by our payment id, which every
 // provider includes. Headers and values follow Stripe's payments export, Lyra's "Description of reporting"
 // and PayFiP's field names. Pure.
-import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money/money.ts";
+import { defined } from "#domain/defined.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   isTotalLabel,
   normalizeAmountHeader,
   normalizeHeader,
   parseAmountCell,
   withoutCurrency,
-} from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+} from "#runtime/sheets/cells.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   type CellProblem,
@@ -20,7 +20,7 @@ import {
   listDamagedCells,
   type RefusedCell,
   truncateCell,
-} from "../../runtime/sheets/table.ts";
+} from "#runtime/sheets/table.ts";
 import { minorUnit } from "./minor-units.ts";
 import { payzenCurrencies, payzenDecimals } from "./providers/payzen-reports.ts";
 import type { StatementLine } from "./statement-reconciliation.ts";

@@ -1,8 +1,8 @@
 // Compares the lines of a provider's statement with the payments that were credited here. Pure.
-import { dateAt } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import type { differenceKinds, Payment } from "../../domain/money/payment.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { differenceKinds, Payment } from "#domain/money/payment.ts";
 
 export interface StatementDifference {
   readonly kind: (typeof differenceKinds)[number];

@@ -1,15 +1,16 @@
 // Converts payment contracts, providers, payments, and the payment problems that await an administrator, to
 // the form that the API returns.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { paymentCreditCommandId, rowId } from "../../domain/ids.ts";
-import type { Payment, PaymentContract } from "../../domain/money/payment.ts";
-import type { PaymentFinding } from "../../domain/money/payment-finding.ts";
-import { hasPermission } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import { userNameOf } from "../../http/person-names.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import { type Language, toFullLanguage } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { paymentCreditCommandId, rowId } from "#domain/ids.ts";
+import type { Payment, PaymentContract } from "#domain/money/payment.ts";
+import type { PaymentFinding } from "#domain/money/payment-finding.ts";
+import type { User } from "#domain/people/user.ts";
+import { userNameOf } from "#http/person-names.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import { type Language, toFullLanguage } from "#words/index.ts";
+import { explainConnectionLine } from "#words/problems/connection-failure.ts";
 import type { ContractField, PaymentProvider } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { PaymentContractView, PaymentProviderView } from "./routes/contracts.ts";
@@ -17,7 +18,6 @@ import type { PaymentFindingView } from "./routes/payment-findings.ts";
 import type { MyPaymentView, PaymentView, paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 import { offeredAmounts } from "./top-up-amounts.ts";
-import { explainConnectionLine } from "../../words/connection-failure.ts";
 
 export function toContractView(
   context: PaymentsContext,

@@ -1,6 +1,6 @@
 // Paiements en ligne, et contrats avec leurs prestataires.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { payments as english } from "./words.en.ts";
 
 export const payments: Translation<typeof english> = {

@@ -1,17 +1,17 @@
 // Closes users' accounts, on an administrator's request or when the user has left or expired.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { isClockInDoubt } from "../../domain/boxes/clock-trust.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import { checkNoOpenMoney } from "../../domain/people/erasure-blockers.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Log } from "../../runtime/log.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { isClockInDoubt } from "#domain/boxes/clock-trust.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import { checkNoOpenMoney } from "#domain/people/erasure-blockers.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import type { Outcome } from "#state/commands.ts";
 
 type Store = Pick<Accounting, "query" | "execute">;
 

@@ -1,17 +1,17 @@
 // Says what an action on many people would change for each of them, by rehearsing it.
-import type { Core } from "../../core.ts";
-import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import { isActivityUnasked, type UnitKind } from "../../domain/people/organisational-unit.ts";
-import type { User } from "../../domain/people/user.ts";
-import { type ActRequest, previewId } from "../../http/bulk-actions.ts";
-import { rehearse } from "../../http/previews.ts";
-import { formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
+import { isActivityUnasked, type UnitKind } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { type ActRequest, previewId } from "#http/bulk-actions.ts";
+import { rehearse } from "#http/previews.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import { actOnUsers } from "./bulk-user-actions.ts";
 import type { ActPreview, UserAct } from "./routes/user-acts.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
 
 interface Preview {
   readonly core: Core;

@@ -1,19 +1,19 @@
 // Applies a bulk action to users.
 
-import type { Core } from "../../core.ts";
-import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { type UnitKind, withOptionalActivity } from "../../domain/people/organisational-unit.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
-import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
-import { noSuchUser } from "../../http/find-user.ts";
-import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
-import type { Command } from "../../state/commands.ts";
-import { optionalActivitiesFrom } from "../../state/feature-levels.ts";
-import { measureGroupJoin } from "../credit/index.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
+import { type UnitKind, withOptionalActivity } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { measureGroupJoin } from "#features/credit/index.ts";
+import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
+import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
+import { noSuchUser } from "#http/find-user.ts";
+import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import type { Command } from "#state/commands.ts";
+import { optionalActivitiesFrom } from "#state/feature-levels.ts";
 import { closeUser } from "./account-closing.ts";
 import type { UserAct } from "./routes/user-acts.ts";
 

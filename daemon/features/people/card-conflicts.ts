@@ -1,8 +1,8 @@
 // Tracks attempts to add a card that belongs to another user, so that an administrator can be told.
-import type { UserId } from "../../domain/ids.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 export interface CardClaim {
   readonly user: UserId;

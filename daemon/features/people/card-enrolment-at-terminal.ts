@@ -1,10 +1,10 @@
 // When an unknown card is tapped at a terminal, offers it to the user who signs in there right afterwards.
 // Once that user shows it again, the card is theirs on all boxes, and replaces their other cards unless they keep them.
-import type { TerminalName, UserId } from "../../domain/ids.ts";
-import { isCardValid, type User } from "../../domain/people/user.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { Message } from "../../domain/reports/user-notification.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { isCardValid, type User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { addCard, type CardParts } from "./cards.ts";
 
 /**

@@ -1,8 +1,8 @@
 // Lets a user register a card from a web page: the next unknown card tapped at the chosen reader becomes
 // theirs once they confirm.
-import { defined } from "../../domain/defined.ts";
-import type { TerminalName, UserId } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /** Time for the user to walk to the reader and tap the card. */
 const tapWindowMs = 90_000;

@@ -1,8 +1,8 @@
 // Confirms that a user's cards and personal addresses are their own.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
 
 /** One command confirms this many personal addresses, which keeps its transaction small. */
 const maxAddresses = 30;

@@ -1,18 +1,18 @@
 // Sets a user's password, PIN and code, and the tokens of their personal queues.
 
-import type { Browser } from "../../http/cookies-and-csrf.ts";
-import { hashChosenPassword } from "../../runtime/chosen-password.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { QueueName } from "../../domain/ids.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Source } from "../../domain/people/user-source.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { endSessions, isFirstPassword, rememberSignedInBrowser } from "../sign-in/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { type BrowserSession, mustChoosePassword } from "#domain/access/session-lifetime.ts";
+import type { QueueName } from "#domain/ids.ts";
+import { patronOf } from "#domain/people/patron.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { endSessions, isFirstPassword, rememberSignedInBrowser } from "#features/sign-in/index.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { PeopleContext } from "./service.ts";
-import { type BrowserSession, mustChoosePassword } from "../../domain/access/session-lifetime.ts";
-import { patronOf } from "../../domain/people/patron.ts";
 
 /** Sets a user's password. `keptSession` is the one session that stays signed in, if any. */
 export async function setPassword(

@@ -1,20 +1,21 @@
 // The API handlers of the people feature.
-import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, UserId } from "../../domain/ids.ts";
-import { type UnitKind, unitKinds } from "../../domain/people/organisational-unit.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { noSuchUser, withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
-import type { Caller, Handlers } from "../../http/handler.ts";
-import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "../../http/lists.ts";
-import { toRefusalField } from "../../http/previews.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { loginChangesFrom } from "../../state/feature-levels.ts";
-import { linkOrigin } from "../network/index.ts";
-import { buildPersonalUri, listQueueAddresses } from "../printers/index.ts";
-import { buildSessionView, openSession } from "../sign-in/index.ts";
+
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
+import { buildSessionView, openSession } from "#features/sign-in/index.ts";
+import { noSuchUser, withActiveOrClosedUser, withUser } from "#http/find-user.ts";
+import type { Caller, Handlers } from "#http/handler.ts";
+import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "#http/lists.ts";
+import { toRefusalField } from "#http/previews.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import type { Outcome } from "#state/commands.ts";
+import { loginChangesFrom } from "#state/feature-levels.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import { closeUser, tryErasure } from "./account-closing.ts";
 import { previewUserAct } from "./act-preview.ts";
 import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
@@ -29,14 +30,14 @@ import {
   setPin,
 } from "./credentials.ts";
 import { addGuest, measureGuest } from "./guests.ts";
-import { buildMeView, listUsablePrinters, toPriceFields, toMyPrinterView } from "./me-view.ts";
+import { buildMeView, listUsablePrinters, toMyPrinterView, toPriceFields } from "./me-view.ts";
 import { ensureDepartmentGroup, measureLinks } from "./nested-groups.ts";
 import { addUser } from "./new-user.ts";
 import { addTypedCard } from "./own-card.ts";
 import { endOwnSession } from "./own-sessions.ts";
-import type { routes } from "./routes.ts";
 import type { UnitChange } from "./routes/units.ts";
 import type { UserView } from "./routes/users.ts";
+import type { routes } from "./routes.ts";
 import type { PeopleContext } from "./service.ts";
 import { assignUserCode } from "./sign-in-code-generator.ts";
 import { giveSlips } from "./slips/giving.ts";
@@ -44,9 +45,9 @@ import { previewSlips } from "./slips/plan.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
-import { describeVisit, listVisitors } from "./visitor-list.ts";
+import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
 import { giveRestAsVoucher } from "./visit-voucher.ts";
-import { placeCharges } from "../../words/place-usage.ts";
+import { describeVisit, listVisitors } from "./visitor-list.ts";
 
 interface NamedUnit {
   readonly params: { readonly name: string };

@@ -1,9 +1,9 @@
 // The people feature: users, their cards, groups, departments, guests, and visitors who print without an
 // account.
 
-import { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import type { StartupCore } from "../../core.ts";
-import type { SignInService } from "../sign-in/index.ts";
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { StartupCore } from "#core.ts";
+import type { SignInService } from "#features/sign-in/index.ts";
 import { startClosingEndedUsers } from "./account-closing.ts";
 import { CardClaims } from "./card-conflicts.ts";
 import { CardBinding } from "./card-enrolment-at-terminal.ts";
@@ -47,7 +47,7 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
     cardClaims,
     cardReading: new CardReading(clock),
     binding: new CardBinding({ accounting, secrets, clock, cardClaims }),
-    cardNumberTries: new SignInAttempts(core),
+    cardNumberAttempts: new SignInAttempts(core),
     registration: new Registration(core),
     visits,
     mailedVisits: new MailedVisits(core, visits),

@@ -1,17 +1,18 @@
 // Visits that begin with a mail. Such a visit's session holds a keyed hash of the sender's address in place of a
 // network address, and is deleted when the visit ends. The link in the answer gives that session to a browser.
-import type { Config } from "../../../config/index.ts";
-import { type AttemptParts, countOfUnknown, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import { countOf, mailsPerVisitor } from "../../domain/access/sign-in-lockout.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { mailboxOf } from "../../domain/people/mailbox.ts";
-import { isUserActive, type User } from "../../domain/people/user.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { minuteMs } from "../../domain/time-units.ts";
-import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
+
+import { type AttemptParts, countOfUnknown, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Config } from "#config/index.ts";
+import { countOf, mailsPerVisitor } from "#domain/access/sign-in-lockout.ts";
+import type { UserId } from "#domain/ids.ts";
+import { mailboxOf } from "#domain/people/mailbox.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { Visits } from "./visits.ts";
 
 interface MailedVisitsParts extends AttemptParts {
@@ -28,7 +29,7 @@ export class MailedVisits {
   readonly #parts: MailedVisitsParts;
   readonly #visits: Visits;
   readonly #tries: SignInAttempts;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   constructor(parts: MailedVisitsParts, visits: Visits) {
     this.#parts = parts;
@@ -53,7 +54,7 @@ export class MailedVisits {
   findOrBegin(sender: string): Promise<User | Refusal> {
     const { accounting, secrets, clock, random, config } = this.#parts;
     const address = `mail:${secrets.mac(`visit of ${sender}`)}`;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const open = accounting
         .query({ name: "sessions-at", address })
         .map(({ user }) => accounting.query({ name: "user", id: user }))

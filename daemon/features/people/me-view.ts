@@ -1,16 +1,16 @@
 // A user's own account and printers as the portal shows them.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { ownFields, pickFields } from "../../domain/people/person-fields.ts";
-import type { sidePrices } from "../../domain/jobs/price.ts";
-import type { Printer, Queue } from "../../domain/printers/printing.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import { buildCreditBreakdown } from "../credit/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { sidePrices } from "#domain/jobs/charges/price.ts";
+import { ownFields, pickFields } from "#domain/people/person-fields.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { buildCreditBreakdown } from "#features/credit/index.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import type { Language } from "#words/index.ts";
+import { nameModel } from "#words/printing/printer-model.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";
 import type { PeopleContext } from "./service.ts";
-import type { Language } from "../../words/index.ts";
-import { nameModel } from "../../words/printer-model.ts";
 
 export function buildMeView(context: PeopleContext, user: User): MeView {
   const userCredit = context.accounting.query({ name: "user-credit", user: user.id });

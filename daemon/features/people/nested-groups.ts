@@ -1,14 +1,14 @@
 // Puts groups into groups, and makes groups of the classes that came in as departments.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import { includesGroup } from "../../domain/people/group-nesting.ts";
-import { money } from "../../domain/money/money.ts";
-import type { Unit, UnitKind, UnitView } from "../../domain/people/organisational-unit.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import type { ActSize } from "../../http/approvals/request-size.ts";
-import { nestedGroupsFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import { money } from "#domain/money/money.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import type { ActSize } from "#http/approvals/request-size.ts";
+import { nestedGroupsFrom } from "#state/feature-levels.ts";
 
 type Links = Pick<Unit, "parents" | "department">;
 

@@ -1,12 +1,12 @@
 // Adds a user at an operator's request.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defaultPlaceOf } from "../../domain/access/role-permissions.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
-import { uuidv7 } from "../../runtime/random.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defaultPlaceOf } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { userRoutes } from "./routes/users.ts";
 
 type NewUser = Call<(typeof userRoutes)["POST /api/v1/users"]>["body"];

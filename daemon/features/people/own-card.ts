@@ -1,9 +1,10 @@
 // Adds a card to a user's account at their own request.
-import type { Actor } from "../../domain/access/actor.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import { markOf } from "../../access/sign-in-rate-limit.ts";
+
+import { markOf } from "#access/sign-in-rate-limit.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { addCard, type NewCard } from "./cards.ts";
 import type { PeopleContext } from "./service.ts";
 
@@ -17,7 +18,7 @@ export async function addTypedCard(
   card: NewCard,
   { by, address }: { readonly by: Actor; readonly address: string },
 ): Promise<User | Refusal> {
-  const { cardNumberTries: tries, secrets, box } = context;
+  const { cardNumberAttempts: tries, secrets, box } = context;
   const description = { way: "web", proof: "card", user: me, address } as const;
   const mark = markOf(secrets, `card ${secrets.cardIndex(card.number)}`);
   const refusal = await tries.admit(

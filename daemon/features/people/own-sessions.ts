@@ -1,9 +1,9 @@
 // Lets a user sign out their other browsers.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { notFound } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound } from "#domain/refusal.ts";
+import type { Outcome } from "#state/commands.ts";
 
 /** Signs out one of the user's browsers. Another user's session is reported as unknown. */
 export async function endOwnSession(

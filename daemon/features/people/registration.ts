@@ -1,29 +1,30 @@
 // Self-registration: users prove that they own an email address by entering a code sent to it. Nothing is
 // stored until then. Instead, the form data and the code go to the browser in an encrypted token, so any box
 // can finish the registration.
-import { mailboxOf } from "../../domain/people/mailbox.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import { hashChosenPassword } from "../../runtime/chosen-password.ts";
-import type { Config } from "../../../config/index.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/people/login.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+
 import {
   type AttemptParts,
   countOfUnknown,
   listAddressCounts,
   SignInAttempts,
-} from "../../access/sign-in-rate-limit.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#access/sign-in-rate-limit.ts";
+import type { Config } from "#config/index.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { isLogin, normalizeEmail, normalizeLogin } from "#domain/people/login.ts";
+import { mailboxOf } from "#domain/people/mailbox.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
+import { type Language, say } from "#words/index.ts";
 import { randomDigits } from "./sign-in-code-generator.ts";
 
 interface RegistrationParts extends AttemptParts {
-  readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret" | "bucket" | "mac">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt" | "hashSecret" | "bucket" | "mac">;
   readonly mailer: Pick<Mailer, "send" | "isSetUp">;
   /** The self-registration settings. They are read at each use rather than copied at startup. */
   readonly config: Pick<Config, "registration">;
@@ -43,7 +44,7 @@ export interface RegistrationProof {
   readonly password: string;
 }
 
-interface SealedRequest extends RegistrationRequest {
+interface EncryptedRequest extends RegistrationRequest {
   readonly code: string;
   /** When the code expires, in ms since 1970. */
   readonly until: number;
@@ -115,14 +116,14 @@ export class Registration {
       !(await mailer.send({ to: email, subject, text, language }, { priority: "awaited", expiresAt: until }))
     )
       return refuse("locked", { until });
-    const sealed: SealedRequest = {
+    const sealed: EncryptedRequest = {
       login,
       name: request.name,
       email,
       code: existingUser ? "" : code,
       until,
     };
-    return { token: secrets.seal(JSON.stringify(sealed)) };
+    return { token: secrets.encrypt(JSON.stringify(sealed)) };
   }
 
   /** Makes the account once the code is right. */
@@ -133,7 +134,7 @@ export class Registration {
   ): Promise<User | Refusal> {
     const { accounting, secrets, config, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
-    const request = this.#unsealRequest(token);
+    const request = this.#decryptRequest(token);
     if (!request) return refuse("registration-over");
     const count = countOfUnknown(secrets, `registration ${mailboxOf(request.email)}`);
     const right = await this.#tries.attempt([count], { way: "web", proof: "code", address }, () =>
@@ -174,10 +175,10 @@ export class Registration {
     return domains.length === 0 || domains.some((each) => each.toLowerCase() === domain);
   }
 
-  #unsealRequest(token: string): SealedRequest | undefined {
-    const text = this.#parts.secrets.unseal(token);
+  #decryptRequest(token: string): EncryptedRequest | undefined {
+    const text = this.#parts.secrets.decrypt(token);
     try {
-      const request = text === undefined ? undefined : (JSON.parse(text) as SealedRequest);
+      const request = text === undefined ? undefined : (JSON.parse(text) as EncryptedRequest);
       return request && this.#parts.clock.now() < request.until ? request : undefined;
     } catch {
       return undefined;

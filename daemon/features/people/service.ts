@@ -1,9 +1,9 @@
 // The dependencies that the handlers for users, cards and groups need in addition to `Core`.
 
-import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import type { Core } from "../../core.ts";
-import type { PrintersService } from "../printers/index.ts";
-import type { SessionService, SignInService } from "../sign-in/index.ts";
+import type { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Core } from "#core.ts";
+import type { PrintersService } from "#features/printers/index.ts";
+import type { SessionService, SignInService } from "#features/sign-in/index.ts";
 import type { CardClaims } from "./card-conflicts.ts";
 import type { CardReading } from "./card-enrolment-from-web.ts";
 import type { MailedVisits } from "./mailed-visits.ts";
@@ -19,7 +19,7 @@ export interface PeopleService
   /** Recent attempts by users to add a card that already belongs to someone else. */
   readonly cardClaims: Pick<CardClaims, "recordOutcome" | "recent">;
   /** Limits the card numbers that users type. */
-  readonly cardNumberTries: Pick<SignInAttempts, "admit" | "attempt">;
+  readonly cardNumberAttempts: Pick<SignInAttempts, "admit" | "attempt">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   /** Printing without an account. */
   readonly mailedVisits: MailedVisits;

@@ -1,11 +1,11 @@
 // Generates random sign-in codes for users, so that knowing one code reveals nothing about another.
-import type { Accounting } from "../../accounting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { Fault } from "../../runtime/faults.ts";
-import type { Random } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Random } from "#runtime/random.ts";
 
 /**
  * The most attempts to draw a random sign-in code that nobody has yet. At most one possible code in ten is in

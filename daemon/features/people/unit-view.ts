@@ -1,9 +1,9 @@
 // Builds the API's views of sites, groups, departments and activities.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { includesGroup } from "../../domain/people/group-nesting.ts";
-import type { UnitView as UnitWithMembers } from "../../domain/people/organisational-unit.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import type { UnitView as UnitWithMembers } from "#domain/people/organisational-unit.ts";
+import { markIfShared } from "#http/operator-scope.ts";
 import { listLinkedGroups } from "./nested-groups.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
 

@@ -1,17 +1,17 @@
 // Lists, changes and removes sites, groups, departments and activities.
 
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { findNamedBox } from "../../domain/boxes/box-names.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, SourceName } from "../../domain/ids.ts";
-import type { Unit, UnitKind, UnitView } from "../../domain/people/organisational-unit.ts";
-import { displayName } from "../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { audiencesFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, SourceName } from "#domain/ids.ts";
+import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Outcome } from "#state/commands.ts";
+import { audiencesFrom } from "#state/feature-levels.ts";
 import { resolveLinks } from "./nested-groups.ts";
 import type { UnitChange } from "./routes/units.ts";
 

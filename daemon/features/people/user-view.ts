@@ -1,13 +1,14 @@
 // A user as the API shows them to an operator.
-import { isActivityUnasked } from "../../domain/people/organisational-unit.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import { finishAtOnce, type LongWork, mapInSteps } from "../../domain/long-work.ts";
-import { subtractGroups } from "../../domain/people/group-nesting.ts";
-import { personFieldNames, pickFields } from "../../domain/people/person-fields.ts";
-import type { PersonSource, RoleScope, User } from "../../domain/people/user.ts";
-import { buildCreditBreakdown } from "../credit/index.ts";
+
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
+import { subtractGroups } from "#domain/people/group-nesting.ts";
+import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
+import { personFieldNames, pickFields } from "#domain/people/person-fields.ts";
+import type { PersonSource, RoleScope, User } from "#domain/people/user.ts";
+import { buildCreditBreakdown } from "#features/credit/index.ts";
 import type { UserView } from "./routes/users.ts";
 import type { PeopleContext } from "./service.ts";
 

@@ -1,15 +1,15 @@
 // What a visitor has to pay. The visitor's page and the cash desk both show this bill, and it comes from the
 // same trial of the releases as a terminal's prices.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Ticket } from "../../domain/jobs/document.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { isPayable, listPricedJobs, sumPrintable } from "../../domain/jobs/joint-price.ts";
-import type { User } from "../../domain/people/user.ts";
-import { sumBy } from "../../domain/sum.ts";
-import type { Language } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { isPayable, listPricedJobs, sumPrintable } from "#domain/jobs/charges/joint-price.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { VisitBill, VisitDocumentView } from "./routes/visits.ts";
 
 /**

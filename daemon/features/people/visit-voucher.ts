@@ -1,16 +1,16 @@
 // Turns the credit that a visitor (someone who prints without an account) has left at the end into a voucher.
 
-import { totalAmount } from "../../domain/sum.ts";
-import { isChangeBatch, prepaidBatchSuffix, visitBatchPrefix } from "../../domain/money/voucher.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { type CommandId, userAccount, type UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
-import { say } from "../../words/index.ts";
-import { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "../vouchers/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { type CommandId, type UserId, userAccount } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isChangeBatch, prepaidBatchSuffix, visitBatchPrefix } from "#domain/money/voucher.ts";
+import { formatVoucherCode } from "#domain/money/voucher-code.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "#features/vouchers/index.ts";
+import { say } from "#words/index.ts";
 
 /** More than a visit can have, at one row for each coin and each run of copies. */
 export const maxVisitRows = 10_000;

@@ -1,11 +1,11 @@
 // Lists who printed without an account, and what is owed to them. It holds no title and no code.
-import { defined } from "../../domain/defined.ts";
-import { userAccount } from "../../domain/ids.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { sumBy, totalAmount } from "../../domain/sum.ts";
-import { type ListQuery, paginateRows } from "../../http/lists.ts";
-import { filterInTurns, finishInTurns, flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import { defined } from "#domain/defined.ts";
+import { userAccount } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { type ListQuery, paginateRows } from "#http/lists.ts";
+import { filterInTurns, finishInTurns, flatMapInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import type { VisitorView } from "./routes/visits.ts";
 import type { PeopleContext } from "./service.ts";
 import { maxVisitRows } from "./visit-voucher.ts";

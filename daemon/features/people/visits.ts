@@ -2,20 +2,20 @@
 // starting them is rate-limited per network address and per box.
 
 import { createHash } from "node:crypto";
-import type { Config } from "../../../config/index.ts";
-import { listSitesOfBox } from "../../domain/boxes/cut-plan.ts";
-import { defined } from "../../domain/defined.ts";
-import type { QueueName, UserId } from "../../domain/ids.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import { maxVisitHours, maxVisits, visitDigits } from "../../domain/people/visit.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { newSalt, type Random, uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { type AttemptParts, listAddressCounts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import { type Language, say } from "../../words/index.ts";
+import { type AttemptParts, listAddressCounts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Config } from "#config/index.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import { listSitesOfBox } from "#domain/boxes/cut-plan.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { maxVisitHours, maxVisits, visitDigits } from "#domain/people/visit.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { Fault } from "#runtime/faults.ts";
+import { newSalt, type Random, uuidv7 } from "#runtime/random.ts";
+import { type Language, say } from "#words/index.ts";
 import { randomDigits } from "./sign-in-code-generator.ts";
 
 interface VisitsParts extends AttemptParts {

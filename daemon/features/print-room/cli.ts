@@ -1,18 +1,18 @@
 // Command `order`: quotes, prints and hands over the orders of the print room.
 import {
   amount,
+  type Context,
   choice,
   command,
-  type Context,
   noun,
   onOrOff,
   parseAmount,
   text,
   texts,
   usageError,
-} from "../../cli/declare.ts";
-import type { OrderState } from "../../domain/jobs/print-room-order.ts";
-import { orderStateKeyOf } from "../../words/order-state.ts";
+} from "#cli/declare.ts";
+import type { OrderState } from "#domain/jobs/print-room-order.ts";
+import { orderStateKeyOf } from "#words/printing/order-state.ts";
 
 export const orderCommands = noun("order", [
   command("list", {

@@ -1,14 +1,14 @@
 // Handlers for the print room's settings and orders.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { OrderId, PrinterName } from "../../domain/ids.ts";
-import { noPrintRoom, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
-import { afterRequest, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { rehearse } from "../../http/previews.ts";
-import { requestApproval } from "../../printing/jobs/approval-request.ts";
-import { findLiveJob } from "../jobs/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { OrderId, PrinterName } from "#domain/ids.ts";
+import { noPrintRoom, type PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { afterRequest, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { findLiveJob } from "#features/jobs/index.ts";
+import type { Handlers } from "#http/handler.ts";
+import { rehearse } from "#http/previews.ts";
+import { requestApproval } from "#printing/jobs/approval-request.ts";
 import { findOrder, listOrders, type PrintRoomContext, placeOrder } from "./orders.ts";
 import type { MyOrderView, routes } from "./routes.ts";
 import { buildOrderView, listMyOrders, toMyOrderView, toRefusalView, toRoomView } from "./views.ts";

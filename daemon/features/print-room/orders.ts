@@ -1,13 +1,13 @@
 // Lists, finds and places the print room's orders.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { OrderId } from "../../domain/ids.ts";
-import { isOpenOrder, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
-import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { findLiveJob, type JobsService, unknownJob } from "../jobs/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { OrderId } from "#domain/ids.ts";
+import { isOpenOrder, type PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findLiveJob, type JobsService, unknownJob } from "#features/jobs/index.ts";
+import type { Call } from "#http/handler.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { routes } from "./routes.ts";
 
 /** Lists the orders, the open ones first. */

@@ -1,11 +1,11 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
-import { colorEstimated } from "../../http/schemas/color-estimated.ts";
-import type { OrderId } from "../../domain/ids.ts";
-import { orderStates } from "../../domain/jobs/print-room-order.ts";
-import { offeredUse, offerView } from "../../http/schemas/offered-pages.ts";
-import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
-import { amount, jobRef, moneyOut, text, time, version, purse } from "../../http/schemas/shapes.ts";
+import type { OrderId } from "#domain/ids.ts";
+import { orderStates } from "#domain/jobs/print-room-order.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { colorEstimated } from "#http/schemas/color-estimated.ts";
+import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
+import { amount, jobRef, moneyOut, purse, text, time, version } from "#http/schemas/shapes.ts";
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
 const optionView = z.object({ name: z.string(), price: moneyOut });

@@ -1,25 +1,25 @@
 // Converts the print room's settings and orders to the form that the API returns.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, UserId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import { countUnfinishedCopies } from "../../domain/jobs/job-rest.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { countUnfinishedCopies } from "#domain/jobs/job-rest.ts";
 import {
   dueFor,
   estimateOrderPrice,
   isOpenOrder,
   noPrintRoom,
   type PrintRoomOrder,
-} from "../../domain/jobs/print-room-order.ts";
-import { toPurseField } from "../../domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { type Language, say } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { whereToPaySentence } from "../../words/release-steps.ts";
+} from "#domain/jobs/print-room-order.ts";
+import { toPurseField } from "#domain/limits/purse.ts";
+import { sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { printersForJob } from "#features/jobs/index.ts";
+import { type Language, say } from "#words/index.ts";
+import { whereToPaySentence } from "#words/printing/release-steps.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { MyOrderView, OrderView } from "./routes.ts";
-import { sizeChangesOfEffect } from "../../domain/limits/rule-effect.ts";
-import { printersForJob } from "../jobs/index.ts";
 
 export const toRoomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
   open,

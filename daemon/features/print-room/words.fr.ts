@@ -1,6 +1,6 @@
 // French texts for the print room's orders and quotes.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { orders as english } from "./words.en.ts";
 
 export const orders: Translation<typeof english> = {

@@ -1,22 +1,22 @@
 // Offers a cheaper printer for a long document that a computer is about to print directly. The document's
 // owner accepts by releasing the job at the cheaper printer. The computer waits for that decision.
 
-import type { Core } from "../../core.ts";
-import { plainTicket, type Ticket } from "../../domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { listPriceOf } from "../../domain/limits/offered-pages.ts";
-import { pricesFor, quoteDocument } from "../../domain/jobs/price.ts";
-import { displayName, type Printer } from "../../domain/printers/printing.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
+import type { Core } from "#core.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { pricesFor, quoteDocument } from "#domain/jobs/charges/price.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { displayName, type Printer } from "#domain/printers/printing.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
 import { withCupsOptions } from "./cups-options.ts";
 import { countedUri } from "./print-log-import.ts";
 import type { printOfferRoutes } from "./routes/print-offers.ts";
 import type { PrintServersContext } from "./service.ts";
-import { identifySender } from "../../printing/jobs/job-sender.ts";
 
 /** Time limit for analysing the document. A long one takes seconds, and its owner is waiting. */
 const analysisTimeoutMs = 20_000;

@@ -1,35 +1,28 @@
 // Commands `print-server`: redirect the queues of this machine's CUPS server through a box, and undo that.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { ProblemAnswer } from "#cli/client.ts";
 import {
   type Arguments,
+  type Context,
   choice,
   command,
-  type Context,
   flag,
   noun,
   type Output,
   type Say,
   text,
   usageError,
-} from "../../cli/declare.ts";
-import { ProblemAnswer } from "../../cli/client.ts";
-import { defined } from "../../domain/defined.ts";
-import { isFault } from "../../runtime/faults.ts";
+} from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
+import { isFault } from "#runtime/faults.ts";
 import { describeClassOutcome, describeMembers, toClassListEntry, withPools } from "./cli/classes.ts";
 import { type CupsQueue, listCupsQueues } from "./cups-queues.ts";
-import { createCupsCall, type CupsCall, CupsRefused } from "./cups-socket.ts";
+import { type CupsCall, CupsRefused, createCupsCall } from "./cups-socket.ts";
 import { addressOfDevice } from "./device-address.ts";
 import { createDriverTrials } from "./driver-output.ts";
 import { createDriverChanges } from "./driverless.ts";
 import { fetchQueueFormats, ownAddressFor } from "./queue-formats.ts";
-import {
-  type ClassOutcome,
-  readCupsServer,
-  redirectSelection,
-  restoreSelection,
-} from "./redirect-classes.ts";
-import { RedirectRecord } from "./redirect-record.ts";
 import {
   type BoxQueues,
   type BoxRemovals,
@@ -39,9 +32,16 @@ import {
   printsAtBox,
   type RedirectDeps,
   type RedirectOutcome,
-  replaceDrivers,
   type RestoreOutcome,
+  replaceDrivers,
 } from "./redirect.ts";
+import {
+  type ClassOutcome,
+  readCupsServer,
+  redirectSelection,
+  restoreSelection,
+} from "./redirect-classes.ts";
+import { RedirectRecord } from "./redirect-record.ts";
 
 const modes = ["tracked", "direct", "pull"] as const;
 type Mode = (typeof modes)[number];

@@ -2,9 +2,9 @@
 // one of its member queues.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { keyword, numberOf, setOf, textOf, textsOf, uri } from "../../ipp-protocol/build.ts";
-import { operations } from "../../ipp-protocol/codes.ts";
-import { tags } from "../../ipp-protocol/message.ts";
+import { keyword, numberOf, setOf, textOf, textsOf, uri } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { isClass, queueUri } from "./cups-queues.ts";
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 

@@ -1,9 +1,9 @@
 // Converts the options that CUPS passes to a backend into a job ticket, understanding both IPP names and
 // common driver names. Pure.
-import { defined } from "../../domain/defined.ts";
-import type { Sides, Ticket } from "../../domain/jobs/document.ts";
-import { parseRanges } from "../../domain/jobs/page-ranges.ts";
-import { selectablePapers, sizeOfMedia } from "../../domain/jobs/paper-size.ts";
+import { defined } from "#domain/defined.ts";
+import type { Sides, Ticket } from "#domain/jobs/document.ts";
+import { parseRanges } from "#domain/jobs/options/page-ranges.ts";
+import { selectablePapers, sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
 
 /**
  * Option values by name, both in lower case. The desktop backend script adds the driver's defaults under

@@ -1,9 +1,9 @@
 // Parses CUPS's page_log, as written by `cupsdLogPage`. CUPS quotes nothing, so user, billing code, title and
 // paper may contain spaces, be empty, or be "-".
-import { maxEarlierLines } from "../../domain/jobs/counted-print.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { parseTimestamp } from "../../runtime/clock.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
+import { maxEarlierLines } from "#domain/jobs/charges/counted-print.ts";
+import { sumBy } from "#domain/sum.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import {
   isPageCount,
   type LoggedPrint,

@@ -2,9 +2,9 @@
 // printers.conf, which needs root.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { keyword, numberOf, textOf, uri } from "../../ipp-protocol/build.ts";
-import { operations } from "../../ipp-protocol/codes.ts";
-import { type Group, tags } from "../../ipp-protocol/message.ts";
+import { keyword, numberOf, textOf, uri } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { type Group, tags } from "#ipp-protocol/message.ts";
 import type { CupsCall } from "./cups-socket.ts";
 import { withoutPassword } from "./device-address.ts";
 

@@ -5,10 +5,10 @@ import { createHash } from "node:crypto";
 import { chown, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type DocumentFormat, xpsFormat } from "../../domain/jobs/document.ts";
-import type { QueueDriver } from "../../domain/printers/queue-driver.ts";
-import { sniffFormat } from "../../printing/documents/format-detection.ts";
-import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
+import { type DocumentFormat, xpsFormat } from "#domain/jobs/document.ts";
+import type { QueueDriver } from "#domain/printers/queue-driver.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { learnCommands } from "./ppd-commands.ts";
 
 /**

@@ -1,8 +1,8 @@
 // Decides whether a CUPS queue would still print as before once it is redirected through a box, and how the
 // box must pass its jobs on. The decision uses the box's inspection of a test document produced by the
 // queue's driver.
-import type { RemovedCommand } from "../../domain/jobs/driver-file.ts";
-import { driverLanguages, type QueueDriver } from "../../domain/printers/queue-driver.ts";
+import type { RemovedCommand } from "#domain/jobs/driver-file.ts";
+import { driverLanguages, type QueueDriver } from "#domain/printers/queue-driver.ts";
 import { type DriverTrial, trialPages } from "./driver-output.ts";
 
 /** What the box found when it inspected a test document produced by a CUPS queue's printer driver. */

@@ -5,7 +5,7 @@ import { execFile } from "node:child_process";
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
 
 const run = promisify(execFile);

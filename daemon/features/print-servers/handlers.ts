@@ -1,8 +1,8 @@
 // The API handlers of the print-servers feature.
-import { badInput, refuse } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
-import { findOwnAuthority } from "../printers/index.ts";
+import { badInput, refuse } from "#domain/refusal.ts";
+import { findOwnAuthority } from "#features/printers/index.ts";
+import type { Handlers } from "#http/handler.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "./cheaper-printer-offers.ts";
 import { buildLinuxCountingScript } from "./linux-script.ts";
 import { countLog } from "./print-log-import.ts";

@@ -7,7 +7,7 @@ import {
   isPjlCommand,
   maxDriverCodeLength,
   maxDriverCommands,
-} from "../../domain/printers/queue-driver.ts";
+} from "#domain/printers/queue-driver.ts";
 import { choosesGray, colorOption, duplexOptions, sidesOfValue, switchedOn } from "./cups-options.ts";
 
 /** The keyword of an option or a choice and the label that people see, both in lower case. */

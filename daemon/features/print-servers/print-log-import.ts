@@ -1,6 +1,7 @@
 // Counts the prints in logs uploaded by other servers and computers, and tells the uploader which log lines
 // were not counted.
 import { createHash } from "node:crypto";
+import type { JobId, PrinterName } from "#domain/ids.ts";
 import {
   type CountedPrint,
   maxAheadMs,
@@ -8,17 +9,16 @@ import {
   maxCountedPerCommand,
   type SkipReason,
   skipReasons,
-} from "../../domain/jobs/counted-print.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { suggestUnusedName } from "../../domain/unused-name.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#domain/jobs/charges/counted-print.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { suggestUnusedName } from "#domain/unused-name.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { type Language, say } from "#words/index.ts";
 import { type LoggedPrint, type PrintLog, type SkippedLine, skipLine } from "./logged-print.ts";
 import type { PrintLogAnswer } from "./routes/print-servers.ts";
 import type { PrintServersContext } from "./service.ts";
-import { identifySender } from "../../printing/jobs/job-sender.ts";
 
 /** Maximum number of skipped lines quoted in the response for each reason. */
 const maxQuotedLines = 20;

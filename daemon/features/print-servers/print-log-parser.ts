@@ -1,7 +1,7 @@
 // Parses the print log of a server or computer: Windows event 307 as XML, or CUPS's page_log.
 import { isUtf8 } from "node:buffer";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { countLines, decodeText } from "../../runtime/text.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { countLines, decodeText } from "#runtime/text.ts";
 import { readPageLog } from "./cups-page-log.ts";
 import type { PrintLog } from "./logged-print.ts";
 import { readEventLog, splitEvents } from "./windows-event-log.ts";

@@ -1,12 +1,12 @@
 // Asks a box's queue which document formats it accepts. This runs on the print server, so it also tests the
 // route that jobs will take.
 import { connect } from "node:net";
-import { charsetAndLanguage, group, groupOf, keyword, textsOf, uri } from "../../ipp-protocol/build.ts";
-import { sendIppRequest } from "../../ipp-protocol/client.ts";
-import { operations } from "../../ipp-protocol/codes.ts";
-import { tags } from "../../ipp-protocol/message.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
+import { charsetAndLanguage, group, groupOf, keyword, textsOf, uri } from "#ipp-protocol/build.ts";
+import { sendIppRequest } from "#ipp-protocol/client.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
 
 const timeoutMs = 15_000;
 

@@ -3,7 +3,7 @@
 // pool. The former members are redirected through the box under their own names.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { defined } from "../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   addForwarder,
   type CupsClass,

@@ -2,8 +2,8 @@
 // restored. Only root can read it, since device URIs may contain passwords.
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ignoreMissing, replaceFile } from "../../runtime/files.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
+import { ignoreMissing, replaceFile } from "#runtime/files.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 /** A CUPS queue that has been redirected to print through a Quoin box, or is about to be. */
 export interface RedirectedQueue {
@@ -45,7 +45,7 @@ export class RedirectRecord {
   readonly #directory: string;
   readonly #queues: Map<string, RedirectedQueue>;
   readonly #classes: Map<string, RedirectedClass>;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   private constructor(
     cups: string,
@@ -115,6 +115,6 @@ export class RedirectRecord {
         join(this.#directory, file),
         `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`,
       );
-    return this.#inTurn(write);
+    return this.#enqueue(write);
   }
 }

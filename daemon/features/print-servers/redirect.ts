@@ -1,12 +1,12 @@
 // Redirects a CUPS server's queues through a box, and restores them. Only the device URI changes; names,
 // drivers, options and jobs stay. A queue that the box cannot serve is left alone, with a reason.
 import { join } from "node:path";
-import { producibleFormats } from "../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../domain/defined.ts";
-import { passThroughFormats } from "../../domain/jobs/document.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
+import { passThroughFormats } from "#domain/jobs/document.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
 import { type CupsQueue, isPaused, isPrinting, listCupsQueues, setDevice, setPaused } from "./cups-queues.ts";
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 import { addressOfDevice, type NoAddressReason, withoutPassword } from "./device-address.ts";

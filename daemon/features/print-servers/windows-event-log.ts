@@ -1,7 +1,7 @@
 // Parses Windows event 307 ("Document printed") from events saved as XML.
-import { parseTimestamp } from "../../runtime/clock.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { elementsNamed, readXml, type XmlElement } from "../../runtime/xml.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { elementsNamed, readXml, type XmlElement } from "#runtime/formats/xml.ts";
 import { isPageCount, type LoggedPrint, type PrintLog, type SkippedLine } from "./logged-print.ts";
 
 /** Matches the ports created by the redirect script. Jobs sent there are already counted by the box. */

@@ -1,9 +1,9 @@
 // Parses the saved output of `Get-Printer` and `Get-PrinterPort` from a Windows print server: one or two
 // tables, as CSV or JSON. Pure.
-import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
-import { isJson } from "../../runtime/json-limits.ts";
-import { normalizeHeader } from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import { isJson } from "#runtime/formats/json-limits.ts";
+import { normalizeHeader } from "#runtime/sheets/cells.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   cellsOfField,
@@ -12,7 +12,7 @@ import {
   parseTableRows,
   type RefusedCell,
   truncateCell,
-} from "../../runtime/sheets/table.ts";
+} from "#runtime/sheets/table.ts";
 
 /** The reasons why a box cannot print to a Windows queue's printer. Each has a translated message. */
 export type WindowsSkipReason = "cable" | "file" | "announced" | "server";

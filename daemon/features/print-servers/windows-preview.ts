@@ -1,17 +1,17 @@
 // Reads the list of a Windows print server's queues, and suggests a name for each.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { badInput, isRefusal } from "../../domain/refusal.ts";
-import { suggestUnusedName } from "../../domain/unused-name.ts";
-import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../http/refused-rows.ts";
-import { finishInTurns, inTurns } from "../../runtime/event-loop.ts";
-import { findJsonExcess, isJson } from "../../runtime/json-limits.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import type { ListFile } from "../../runtime/sheets/sheet.ts";
-import { findUnused } from "../../runtime/sheets/unused.ts";
-import { decodeText } from "../../runtime/text.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
+import { suggestUnusedName } from "#domain/unused-name.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "#http/refused-rows.ts";
+import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
+import { findJsonExcess, isJson } from "#runtime/formats/json-limits.ts";
+import type { ListFile } from "#runtime/sheets/sheet.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
+import { decodeText } from "#runtime/text.ts";
+import { type Language, say } from "#words/index.ts";
 import {
   objectsOfJson,
   parseWindowsRows,

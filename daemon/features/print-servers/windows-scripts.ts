@@ -1,6 +1,6 @@
 // Builds the PowerShell scripts that redirect a Windows print server's printers to a box, undo that, or
 // report its prints. Pure.
-import { quotePowershell, buildTrustCommands } from "../printers/index.ts";
+import { buildTrustCommands, quotePowershell } from "#features/printers/index.ts";
 
 export interface RedirectedPrinter {
   /** The printer's name on the Windows server. */

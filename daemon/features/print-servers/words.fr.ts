@@ -1,5 +1,5 @@
 // French texts for existing print servers, whose queues either print through a box or are only counted.
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { printServers as english } from "./words.en.ts";
 
 export const printServers: Translation<typeof english> = {

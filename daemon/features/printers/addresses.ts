@@ -1,15 +1,15 @@
 // The addresses at which computers reach the print queues: the shared ones, and each user's personal ones.
 
-import { networkAllows } from "../../domain/access/place-networks.ts";
-import { defined } from "../../domain/defined.ts";
-import type { QueueName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { personalQueueName } from "../../domain/printers/printing.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { patronOf } from "../../domain/people/patron.ts";
-import { trustsNamesFrom } from "../../printing/jobs/job-sender.ts";
-import { printAddress } from "../../runtime/addresses.ts";
+import { networkAllows } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { patronOf } from "#domain/people/patron.ts";
+import type { User } from "#domain/people/user.ts";
+import { personalQueueName } from "#domain/printers/printing.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { trustsNamesFrom } from "#printing/jobs/job-sender.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
 import type { MyAddressesView } from "./routes/my-addresses.ts";
 import type { PrintersContext } from "./service.ts";
 

@@ -1,17 +1,18 @@
 // Describes this box's queues for DNS-SD: for multicast on the local network, and as records for a DNS
 // server.
 import { hostname } from "node:os";
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import {
-  type AdvertisedQueue,
-  buildAdvertisement,
-  formatZoneLines,
-} from "../../ipp/server/dns-sd-records.ts";
-import { getQueueOffer } from "../../ipp/server/queue-capabilities.ts";
-import type { BoxSettings } from "../../settings/layered-settings.ts";
-import type { Printing } from "../../printing/start.ts";
-import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
-import { checkDiscoveryZone, type ExpectedService, findUuidBox, type ZoneFinding } from "../network/index.ts";
+  checkDiscoveryZone,
+  type ExpectedService,
+  findUuidBox,
+  type ZoneFinding,
+} from "#features/network/index.ts";
+import { type AdvertisedQueue, buildAdvertisement, formatZoneLines } from "#ipp/server/dns-sd-records.ts";
+import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
+import type { Printing } from "#printing/start.ts";
+import { type Addresses, isExternalHost, portOf } from "#runtime/network/addresses.ts";
+import type { BoxSettings } from "#settings/layered-settings.ts";
 
 interface Parts extends Pick<Core, "accounting" | "box" | "config"> {
   readonly printing: Pick<Printing, "reads">;

@@ -1,10 +1,10 @@
 // Finds printers that are not set up yet, and suggests a name for each.
 
-import { defined } from "../../domain/defined.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { suggestUnusedName } from "../../domain/unused-name.ts";
-import { type Language, say } from "../../words/index.ts";
-import { reasonSentence } from "../../words/reasons.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { suggestUnusedName } from "#domain/unused-name.ts";
+import { type Language, say } from "#words/index.ts";
+import { reasonSentence } from "#words/reasons.ts";
 import { markMovedPrinters } from "./moved-printers.ts";
 import type { FoundPrinter } from "./routes/discovery.ts";
 import type { PrintersContext } from "./service.ts";

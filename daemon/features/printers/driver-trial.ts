@@ -1,16 +1,17 @@
 // Inspects a test page from a manufacturer's driver, to show how the box would count it.
-import { toBilledFacts } from "../../domain/jobs/blank-backs.ts";
+
 import {
   copiesOf,
   impressionsInCopy,
   mergeDocumentSettings,
   packFacts,
   plainTicket,
-} from "../../domain/jobs/document.ts";
-import { mayPassAsOriginal } from "../../domain/jobs/driver-passthrough.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { recognizeDocument } from "../../printing/documents/format-detection.ts";
-import { holdDocument, streamHeldDocument } from "../../printing/documents/inspect/held-document.ts";
+} from "#domain/jobs/document.ts";
+import { mayPassAsOriginal } from "#domain/jobs/driver-passthrough.ts";
+import { toBilledFacts } from "#domain/jobs/options/blank-backs.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { holdDocument, streamHeldDocument } from "#printing/documents/inspect/held-document.ts";
 import type { PrintersService } from "./service.ts";
 
 /** Size limit of a driver's trial file. Three pages of colour raster take a few MB. */

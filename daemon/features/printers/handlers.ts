@@ -1,9 +1,10 @@
 // The API handlers of the printers feature.
-import { defined } from "../../domain/defined.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/say.ts";
 import { addPersonalAddress, describeMyAddresses, listQueueAddresses } from "./addresses.ts";
 import { probeAddress, searchPrinters, suggestNames } from "./discovery.ts";
 import { inspectTrialPage } from "./driver-trial.ts";
@@ -14,12 +15,11 @@ import { removePrice, savePrice } from "./price-setup.ts";
 import { pickWorstPrinters, readPrinterHistory } from "./printer-alerts.ts";
 import { describeSnmpProblem, probePrinter, removePrinter, savePrinter } from "./printer-setup.ts";
 import { removeQueue, saveQueue } from "./queue-setup.ts";
-import type { routes } from "./routes.ts";
 import type { PrinterView } from "./routes/printers.ts";
+import type { routes } from "./routes.ts";
 import type { PrintersContext } from "./service.ts";
 import { findUnexplainedPages } from "./unexplained-pages-view.ts";
 import { buildPriceView, buildPrinterView, buildQueueView, zoneFindingView } from "./views.ts";
-import type { Language } from "../../words/say.ts";
 
 export const handlers: Handlers<typeof routes, PrintersContext> = {
   // Discover printers near the box. Each printer is listed with a suggested name, or with its name if it is

@@ -1,17 +1,17 @@
 // Printers, queues and prices, and the ways in which computers find a queue.
 
-import type { StartupCore } from "../../core.ts";
-import { announcedEndpoint, type ListenAddresses } from "../../settings/listen-addresses.ts";
-import { createDiscovery } from "../../printing/printers/discovery/index.ts";
-import type { Printing } from "../../printing/start.ts";
-import { type Addresses, portOf } from "../../runtime/addresses.ts";
-import type { Certificates } from "../network/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Certificates } from "#features/network/index.ts";
+import { createDiscovery } from "#printing/printers/discovery/index.ts";
+import { TrialLog } from "#printing/printers/recording/trial-log.ts";
+import { deriveSnmpUser } from "#printing/printers/snmp/user.ts";
+import type { Printing } from "#printing/start.ts";
+import { type Addresses, portOf } from "#runtime/network/addresses.ts";
+import { announcedEndpoint, type ListenAddresses } from "#settings/listen-addresses.ts";
 import { createAdvertisedQueues } from "./advertised-queues.ts";
 import { announceBox } from "./mdns-announcement.ts";
 import { chooseSearchInterfaces, createPrinterAccess } from "./printer-api-adapter.ts";
 import type { PrintersService } from "./service.ts";
-import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
-import { TrialLog } from "../../printing/printers/recording/trial-log.ts";
 
 export { buildPersonalUri, listQueueAddresses } from "./addresses.ts";
 export { handlers } from "./handlers.ts";
@@ -20,8 +20,8 @@ export { addInstallers, findOwnAuthority } from "./installers.ts";
 export { listOverruns } from "./overruns.ts";
 export { parsePriceList, withStaleRemoved } from "./price-list-import.ts";
 export { savePrice } from "./price-setup.ts";
-export { findPrinterGroup } from "./printer-groups.ts";
 export { countWaitingJobs, listCurrentAlerts } from "./printer-alerts.ts";
+export { findPrinterGroup } from "./printer-groups.ts";
 export type { PrintersService } from "./service.ts";
 export { listUnexplainedTotals } from "./unexplained-pages-view.ts";
 

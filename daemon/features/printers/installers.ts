@@ -4,14 +4,14 @@
 import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { defined } from "../../domain/defined.ts";
-import type { QueueName } from "../../domain/ids.ts";
-import { personalQueueName, type Queue } from "../../domain/printers/printing.ts";
-import type { QueueDefaults } from "../../domain/printers/queue-defaults.ts";
-import { createBrowser } from "../../http/cookies-and-csrf.ts";
-import { printAddress } from "../../runtime/addresses.ts";
-import { fill, type Language, say } from "../../words/index.ts";
-import { type Authority, buildPrinterProfile } from "../network/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName } from "#domain/ids.ts";
+import { personalQueueName, type Queue } from "#domain/printers/printing.ts";
+import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
+import { type Authority, buildPrinterProfile } from "#features/network/index.ts";
+import { createBrowser } from "#http/cookies-and-csrf.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
+import { fill, type Language, say } from "#words/index.ts";
 import { buildPersonalUri } from "./addresses.ts";
 import { buildChromeosPolicy } from "./installers/chromeos-policy.ts";
 import {

@@ -4,8 +4,8 @@
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { CiaoService, Responder } from "@homebridge/ciao";
-import { type AdvertisedQueue, dnsSdSubtypes } from "../../ipp/server/dns-sd-records.ts";
-import type { Log } from "../../runtime/log.ts";
+import { type AdvertisedQueue, dnsSdSubtypes } from "#ipp/server/dns-sd-records.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 export interface AnnouncementParts {
   /** The host name without `.local`, such as "quoin-ab12". */

@@ -1,7 +1,7 @@
 // Recognises the site's printers among those that a search has found. Only an operator changes their addresses.
-import type { CopierName, PrinterName } from "../../domain/ids.ts";
-import { compareDevices, type DeviceIdentity } from "../../domain/printers/device-identity.ts";
-import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
+import type { CopierName, PrinterName } from "#domain/ids.ts";
+import { compareDevices, type DeviceIdentity } from "#domain/printers/device-identity.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import type { FoundPrinter } from "./routes/discovery.ts";
 import type { PrintersContext } from "./service.ts";
 

@@ -1,8 +1,8 @@
 // Overruns: jobs for which a printer printed more pages than the box had counted.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { userNameOf } from "../../http/person-names.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { userNameOf } from "#http/person-names.ts";
 import type { OverrunView } from "./routes/drivers.ts";
 
 /** Lists the overruns, the newest first, up to `limit`. */

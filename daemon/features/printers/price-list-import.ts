@@ -1,11 +1,11 @@
 // Parses a price list from another product or a spreadsheet: one price profile per row, with columns
 // recognised by their headers. Pure.
-import { defined } from "../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   costOfRate,
   inks,
-  largeFormatMeasures,
   type LargeFormatPrices,
+  largeFormatMeasures,
   listTariffKeys,
   maxSizeFactor,
   type PricedSize,
@@ -16,17 +16,17 @@ import {
   type Tariff,
   type TariffKey,
   toTariffKey,
-} from "../../domain/jobs/size-price.ts";
-import { finishAtOnce } from "../../domain/long-work.ts";
-import { type Money, money } from "../../domain/money/money.ts";
+} from "#domain/jobs/charges/size-price.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   findFieldOf,
   isTotalLabel,
   normalizeAmountHeader,
   normalizeHeader,
   parseAmountCell,
-} from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+} from "#runtime/sheets/cells.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   type CellProblem,
@@ -36,7 +36,7 @@ import {
   type ImportTable,
   parseTableRows,
   type RefusedCell,
-} from "../../runtime/sheets/table.ts";
+} from "#runtime/sheets/table.ts";
 import { priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 

@@ -1,13 +1,13 @@
 // Adds, changes and removes price profiles.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { PriceName } from "../../domain/ids.ts";
-import { toTariffField } from "../../domain/jobs/price.ts";
-import { refuse } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import { beginningOf } from "../../runtime/days.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { tariffsFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { toTariffField } from "#domain/jobs/charges/price.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { beginningOf } from "#runtime/days.ts";
+import type { Outcome } from "#state/commands.ts";
+import { tariffsFrom } from "#state/feature-levels.ts";
 import type { priceRoutes } from "./routes/prices.ts";
 
 type PriceChange = Call<(typeof priceRoutes)["PUT /api/v1/prices/{price}"]>["body"];

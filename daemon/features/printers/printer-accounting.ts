@@ -1,15 +1,16 @@
 // Converts a printer's accounting code (a code sent to the printer with each job) from its API form to its
 // stored, encrypted form. The API never returns the code.
+
+import { refuseWithoutSecret } from "#domain/access/secret-destination.ts";
 import {
   type CodeMake,
   type CodeSecret,
   isValidCodeForMake,
   type PrinterAccounting,
-} from "../../domain/printers/accounting-code.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
-import { unsealCode } from "../../printing/printers/accounting-codes.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
+} from "#domain/printers/accounting-code.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { decryptCode } from "#printing/printers/accounting-codes.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 
 interface AccountingInput {
   readonly make: CodeMake | "none";
@@ -30,14 +31,14 @@ interface PrinterChange {
  * values from `before`.
  */
 export function parsePrinterAccounting(
-  secrets: Pick<Secrets, "seal" | "unseal">,
+  secrets: Pick<Secrets, "encrypt" | "decrypt">,
   input: AccountingInput,
   { uri, before, isMoved }: PrinterChange,
 ): PrinterAccounting | "none" | Refusal {
   const { make } = input;
   if (make === "none") return "none";
   if (make === "other" && !/^ipps?:/.test(uri)) return badInput("accounting.make", "code-needs-ipp");
-  const stored = before && unsealCode(secrets, before);
+  const stored = before && decryptCode(secrets, before);
   if (isMoved && input.code === undefined && stored?.code) return refuseWithoutSecret("accounting.code");
   const code = input.code ?? stored?.code ?? "";
   const account = input.account ?? stored?.account ?? "";
@@ -48,6 +49,6 @@ export function parsePrinterAccounting(
   return {
     make,
     ...(payers ? { payers: true } : {}),
-    sealed: isSame ? before.sealed : secrets.seal(JSON.stringify(secret)),
+    sealed: isSame ? before.sealed : secrets.encrypt(JSON.stringify(secret)),
   };
 }

@@ -1,11 +1,11 @@
 // Says what is wrong with a printer now and since when, and reads its past alerts from the ledger.
-import type { Core } from "../../core.ts";
-import { type AlertFacts, derivePrinterAlerts, isSameAlert } from "../../domain/reports/alert.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { findAwaitedPrinter } from "../../domain/jobs/job-rerouting.ts";
-import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
-import { dayMs } from "../../domain/time-units.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { findAwaitedPrinter } from "#domain/jobs/job-rerouting.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
+import { type AlertFacts, derivePrinterAlerts, isSameAlert } from "#domain/reports/alert.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { CurrentAlertView } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 

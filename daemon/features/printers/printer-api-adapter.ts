@@ -1,25 +1,25 @@
 // The printers of this box, as the API uses them: their condition, probes, calibration and test pages.
 
-import type { Config } from "../../../config/index.ts";
-import type { Core } from "../../core.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import type { Printer } from "../../domain/printers/printing.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { isReachable, type ListenAddresses } from "../../settings/listen-addresses.ts";
-import { printTestPage } from "../../printing/documents/test-page.ts";
+import type { Config } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { printTestPage } from "#printing/documents/test-page.ts";
 import {
   allInterfaces,
   loopbackInterfaces,
   type SearchedInterfaces,
-} from "../../printing/printers/discovery/interfaces.ts";
-import type { PageCounts } from "../../printing/printers/hourly-counter-log.ts";
-import { findOtherOpenPorts, type OpenPort } from "../../printing/printers/open-ports.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import type { Printing } from "../../printing/start.ts";
-import { checkFolderAddress } from "../../runtime/outgoing/address-guard.ts";
-import type { TrialLog } from "../../printing/printers/recording/trial-log.ts";
+} from "#printing/printers/discovery/interfaces.ts";
+import type { PageCounts } from "#printing/printers/hourly-counter-log.ts";
+import { findOtherOpenPorts, type OpenPort } from "#printing/printers/open-ports.ts";
+import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import type { TrialLog } from "#printing/printers/recording/trial-log.ts";
+import type { Printing } from "#printing/start.ts";
+import { checkFolderAddress } from "#runtime/outgoing/address-guard.ts";
+import { isReachable, type ListenAddresses } from "#settings/listen-addresses.ts";
 
 export interface Printers
   extends Pick<

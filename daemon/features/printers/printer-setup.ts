@@ -1,25 +1,25 @@
 // Adds, changes and removes printers.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Printer, SnmpReader } from "../../domain/printers/printing.ts";
-import { badInput, isRefusal, refuse } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import { toClusterUri } from "../../printing/printers/drivers/registry.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import { deriveSnmpUser, sealSnmpUser } from "../../printing/printers/snmp/user.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { type Language, say } from "../../words/index.ts";
-import { reasonSentence } from "../../words/reasons.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import { maySendAccountingCode } from "#domain/access/secret-destination.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Printer, SnmpReader } from "#domain/printers/printing.ts";
+import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { toClusterUri } from "#printing/printers/drivers/registry.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts";
+import { isFault } from "#runtime/faults.ts";
+import { outOfServiceFrom } from "#state/feature-levels.ts";
+import { type Language, say } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { reasonSentence } from "#words/reasons.ts";
 import { describeAnsweringDevice } from "./moved-printers.ts";
 import { parsePrinterAccounting } from "./printer-accounting.ts";
 import { findPrinterGroup } from "./printer-groups.ts";
 import type { printerRoutes } from "./routes/printers.ts";
-import { outOfServiceFrom } from "../../state/feature-levels.ts";
 import type { PrintersContext } from "./service.ts";
-import { maySendAccountingCode } from "../../domain/access/secret-destination.ts";
 
 type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 
@@ -41,7 +41,7 @@ export async function savePrinter(
   // SNMP version 3 does not allow encryption without authentication.
   if (who?.encryption && who.password === "") return badInput("snmp.password", "too-short", { n: 8 });
   const snmp: SnmpReader | "none" | undefined =
-    who && (who.user === "" ? "none" : sealSnmpUser(deriveSnmpUser(who), context.secrets.seal));
+    who && (who.user === "" ? "none" : encryptSnmpUser(deriveSnmpUser(who), context.secrets.encrypt));
   const open = hours === undefined ? {} : { open: { hours, zone: context.zone } };
   const groups = typed && [...new Set(typed.map((group) => findPrinterGroup(context, group) ?? group))];
   const saved = context.accounting.query({ name: "printer", printer: name });
@@ -105,7 +105,7 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
     .map((queue) => queue.name);
   const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
-  const sealedSettings = core.secrets.seal(
+  const sealedSettings = core.secrets.encrypt(
     JSON.stringify(Object.fromEntries(keptFields.map((field) => [field, printer?.[field]]))),
   );
   return { ...outcome, kept: sealedSettings };
@@ -126,7 +126,7 @@ function restoreRemovedSettings(
   uri: string,
   sealed = "",
 ): Partial<Pick<Printer, (typeof keptFields)[number]>> {
-  const text = secrets.unseal(sealed) ?? "";
+  const text = secrets.decrypt(sealed) ?? "";
   const { uri: previousUri, ...settings }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
   return previousUri === uri ? settings : {};
 }

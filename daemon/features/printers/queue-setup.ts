@@ -1,14 +1,14 @@
 // Adds, changes and removes queues.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, QueueName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { QueueDriver } from "../../domain/printers/queue-driver.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, QueueName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { QueueDriver } from "#domain/printers/queue-driver.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { queueRoutes } from "./routes/queues.ts";
 
 type QueueSettings = Call<(typeof queueRoutes)["PUT /api/v1/queues/{queue}"]>["body"];

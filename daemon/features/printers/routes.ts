@@ -8,8 +8,8 @@ import { queueRoutes } from "./routes/queues.ts";
 
 export { buildTariffSchema, largeFormatOut, priceFields, priceRoutes, sizesOut } from "./routes/prices.ts";
 export { type OptionChoiceView, optionChoice, optionValues } from "./routes/print-options.ts";
-export type { QueueView } from "./routes/queues.ts";
 export { currentAlert } from "./routes/printers.ts";
+export type { QueueView } from "./routes/queues.ts";
 
 export const routes = {
   ...discoveryRoutes,

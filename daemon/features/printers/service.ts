@@ -1,8 +1,8 @@
 // The dependencies that the printer, queue and price handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { Inspection } from "../../printing/documents/inspect/inspector-pool.ts";
-import type { NetworkService, ZoneFinding } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import type { NetworkService, ZoneFinding } from "#features/network/index.ts";
+import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import type { Discovery, Printers } from "./printer-api-adapter.ts";
 
 export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {

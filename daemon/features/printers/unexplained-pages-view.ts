@@ -1,16 +1,16 @@
 // Finds pages that a printer's counter shows but no job explains, such as photocopies, jobs that bypassed the
 // box, and prints from a USB stick.
 
-import type { Core } from "../../core.ts";
-import { maxCounterLagMs } from "../../domain/printers/lifetime-counter.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { pricesAt } from "../../domain/jobs/price.ts";
-import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
-import { findUnexplainedPagesByDay } from "../../domain/printers/unexplained-pages.ts";
-import { sumBy, totalAmount } from "../../domain/sum.ts";
-import { lastDays } from "../../runtime/days.ts";
+import type { Core } from "#core.ts";
+import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
+import { findUnexplainedPagesByDay } from "#domain/printers/unexplained-pages.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { lastDays } from "#runtime/days.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { PrintersContext } from "./service.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface UnexplainedDay {
   /** The date in the local time zone, such as `2026-12-20`. */

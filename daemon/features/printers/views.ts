@@ -1,25 +1,25 @@
 // Printers, queues and prices as the API shows them.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { trustedCapabilities } from "../../domain/printers/format-support.ts";
-import { zero } from "../../domain/money/money.ts";
-import { listOfferedValues, optionNames } from "../../domain/jobs/option-choices.ts";
-import { type PriceProfile, type Prices, pricesAt } from "../../domain/jobs/price.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import type { Printer, Queue, SnmpReader } from "../../domain/printers/printing.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
-import { type Addresses, printAddress } from "../../runtime/addresses.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { fill, type Language } from "../../words/index.ts";
-import type { ZoneFinding } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type PriceProfile, type Prices, pricesAt } from "#domain/jobs/charges/price.ts";
+import { listOfferedValues, optionNames } from "#domain/jobs/options/option-choices.ts";
+import { zero } from "#domain/money/money.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Printer, Queue, SnmpReader } from "#domain/printers/printing.ts";
+import type { ZoneFinding } from "#features/network/index.ts";
+import { markIfShared } from "#http/operator-scope.ts";
+import { dayAt } from "#runtime/days.ts";
+import { type Addresses, printAddress } from "#runtime/network/addresses.ts";
+import { fill, type Language } from "#words/index.ts";
+import { nameModel } from "#words/printing/printer-model.ts";
 import { listCurrentAlerts } from "./printer-alerts.ts";
 import type { QueueDriverView } from "./routes/drivers.ts";
 import type { PriceView } from "./routes/prices.ts";
 import type { PrinterView } from "./routes/printers.ts";
 import type { QueueView } from "./routes/queues.ts";
 import type { PrintersContext } from "./service.ts";
-import { nameModel } from "../../words/printer-model.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
 function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {

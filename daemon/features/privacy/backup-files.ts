@@ -2,8 +2,8 @@
 // delete old ones.
 import { readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { recoveryKeyPath } from "../../domain/boxes/backup.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import { recoveryKeyPath } from "#domain/boxes/backup.ts";
+import { replaceFile } from "#runtime/files.ts";
 import { type ErasedList, saveErasedList } from "./erasing.ts";
 
 interface WrittenBackup {

@@ -1,17 +1,17 @@
 // The `privacy` commands: set retention periods, and export or erase a person's data.
 import { writeFile } from "node:fs/promises";
 import {
+  type Context,
   choice,
   command,
-  type Context,
   type Fields,
   flag,
   type Lines,
   noun,
   type Pair,
   usageError,
-} from "../../cli/declare.ts";
-import { retentionKinds } from "../../domain/people/personal-data-retention.ts";
+} from "#cli/declare.ts";
+import { retentionKinds } from "#domain/people/personal-data-retention.ts";
 import type { PrivacyView } from "./routes/privacy.ts";
 
 export const privacyCommands = noun("privacy", [

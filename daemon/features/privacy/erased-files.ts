@@ -1,15 +1,16 @@
 // Removes erased users from the import records, test results and settings in the box's data directory.
-import { isDeepStrictEqual } from "node:util";
+
 import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { ErasedPeople } from "../../books/index.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import { parseLongJson } from "../../runtime/long-json.ts";
-import { replaceLongJsonFile } from "../../runtime/long-json-file.ts";
-import type { StartupCore } from "../../core.ts";
-import { editRefusedSettings } from "../../settings/settings-file.ts";
+import { isDeepStrictEqual } from "node:util";
+import type { ErasedPeople } from "#books/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { parseLongJson } from "#runtime/formats/long-json.ts";
+import { replaceLongJsonFile } from "#runtime/formats/long-json-file.ts";
+import { editRefusedSettings } from "#settings/settings-file.ts";
 import type { RecordEraser } from "./erased-in-records.ts";
 import { withoutErasedInSetting } from "./erased-in-state.ts";
 

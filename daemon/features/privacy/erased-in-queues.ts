@@ -1,12 +1,13 @@
-// Removes erased people from what waits on this box in sealed files: mails, and requests for approval.
-import type { TextKind } from "../../books/erased-people.ts";
-import type { ErasedPeople } from "../../books/index.ts";
-import type { StartupCore } from "../../core.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { deleteStoredAct, loadStoredAct, type StoredAct } from "../../http/approvals/hold-back.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
-import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
+// Removes erased people from what waits on this box in encrypted files: mails, and requests for approval.
+
+import type { ErasedPeople } from "#books/index.ts";
+import type { TextKind } from "#books/personal-data/erased-people.ts";
+import type { StartupCore } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import { deleteStoredAct, loadStoredAct, type StoredAct } from "#http/approvals/hold-back.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import { readSheetInWorker } from "#runtime/sheets/sheet-reader.ts";
 import { listTexts } from "./erased-in-state.ts";
 
 /**

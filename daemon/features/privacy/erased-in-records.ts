@@ -1,7 +1,7 @@
 // Takes erased people out of any record, in the state, in memory or in a file. It goes by the names of fields, so
 // a new record that has a `by`, a `title`, a `note` or the like is covered without being listed.
-import type { ErasedPeople, TextKind } from "../../books/index.ts";
-import type { UserId } from "../../domain/ids.ts";
+import type { ErasedPeople, TextKind } from "#books/index.ts";
+import type { UserId } from "#domain/ids.ts";
 
 /**
  * What a field holds: a kind of text, a map of typed `texts` or of `facts` that a box wrote,

@@ -1,6 +1,15 @@
 // Removes erased people from the records of the replicated state that are not their own: the rules and
 // vouchers that they made, the receipts that they gave, notes that mention them.
 import { isDeepStrictEqual } from "node:util";
+import type { BoxAccounting } from "#accounting.ts";
+import { ErasedPeople } from "#books/index.ts";
+import type { LargeAct } from "#domain/access/approval.ts";
+import type { StoredSettings } from "#domain/boxes/stored-settings.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import type { Erasure } from "#domain/people/erasure.ts";
+import { type MailOrder, mailWays } from "#domain/reports/mail-queue.ts";
+import type { IdempotencyRecord, Prefix } from "#state/storage/keys.ts";
 import {
   createRecordEraser,
   type FieldKinds,
@@ -8,15 +17,6 @@ import {
   jobFields,
   type RecordEraser,
 } from "./erased-in-records.ts";
-import type { BoxAccounting } from "../../accounting.ts";
-import { ErasedPeople } from "../../books/index.ts";
-import type { LargeAct } from "../../domain/access/approval.ts";
-import type { StoredSettings } from "../../domain/boxes/stored-settings.ts";
-import type { Erasure } from "../../domain/people/erasure.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { type MailOrder, mailWays } from "../../domain/reports/mail-queue.ts";
-import type { Rule, RuleBook } from "../../domain/limits/print-rule.ts";
-import type { IdempotencyRecord, Prefix } from "../../state/keys.ts";
 import { eraseFromUnits } from "./erased-in-units.ts";
 
 /** A message's `facts` fill the gaps of its sentence, such as who gave the credit. */

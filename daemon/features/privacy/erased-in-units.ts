@@ -1,11 +1,11 @@
 // Takes erased people out of sites, groups, departments and activities. A unit's identifier cannot change, because
 // the ledger's hashes cover it. One that holds an erased name is covered by a title instead.
-import type { BoxAccounting } from "../../accounting.ts";
-import type { ErasedPeople } from "../../books/index.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Unit, unitKinds } from "../../domain/people/organisational-unit.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
-import { keys } from "../../state/keys.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import type { ErasedPeople } from "#books/index.ts";
+import { defined } from "#domain/defined.ts";
+import { type Unit, unitKinds } from "#domain/people/organisational-unit.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { keys } from "#state/storage/keys.ts";
 
 /** Returns how many units were changed. */
 export async function eraseFromUnits(

@@ -2,20 +2,20 @@
 // backup.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../accounting.ts";
-import { hashUserIdentifiers } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { isOpenPayment } from "../../domain/people/erasure-blockers.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import type { RefundRequest } from "../../domain/money/refund-request.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { listIdentifiers, type User } from "../../domain/people/user.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
-import { closeForErasure } from "../people/index.ts";
+import type { Accounting } from "#accounting.ts";
+import { hashUserIdentifiers } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { isOpenPayment } from "#domain/people/erasure-blockers.ts";
+import { listIdentifiers, type User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { closeForErasure } from "#features/people/index.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import { listComputerNames, listUntaggedAddresses } from "./other-names.ts";
 import { judgeSpellings } from "./spellings.ts";
 
@@ -119,14 +119,14 @@ export async function readErasedList(directory: string): Promise<ErasedList> {
   }
 }
 
-const inTurn = createSerialQueue();
+const enqueue = createSerialQueue();
 
 /**
  * Adds users to the list of erased users that is kept in a folder on disk. For each user, the latest erasure
  * time is kept. Writes run one at a time, because erasures and the maintenance task update the same file.
  */
 export function saveErasedList(directory: string, erased: ErasedList): Promise<void> {
-  return inTurn(() => addErased(directory, erased));
+  return enqueue(() => addErased(directory, erased));
 }
 
 async function addErased(directory: string, erased: ErasedList): Promise<void> {

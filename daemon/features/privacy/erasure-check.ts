@@ -1,8 +1,8 @@
 // Checks a request to erase a person before anything is deleted.
-import type { Actor } from "../../domain/access/actor.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { noSuchUser } from "../../http/find-user.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { noSuchUser } from "#http/find-user.ts";
 
 /**
  * An erasure cannot be undone, so the caller must type the exact login or id. Returns undefined if it may go

@@ -1,30 +1,30 @@
 // Deletes expired personal data. Every box cleans its own ledger, memory, log and files; one box also cleans
 // the replicated state.
-import { withoutDueData } from "../../books/index.ts";
-import { innerTextErasureFrom } from "../../state/feature-levels.ts";
-import { createRecordEraser, jobFields } from "./erased-in-records.ts";
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { BoxAccounting } from "../../accounting.ts";
-import { type Books, ErasedPeople } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import type { Erasure } from "../../domain/people/erasure.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { daysAfter, daysAgo } from "../../domain/people/personal-data-retention.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import type { LogFiles } from "../../runtime/log-files.ts";
-import { parseLogLine } from "../../runtime/log-line.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import type { Shutdown } from "../../runtime/shutdown.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import { type Books, ErasedPeople, withoutDueData } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Erasure } from "#domain/people/erasure.ts";
+import { daysAfter, daysAgo } from "#domain/people/personal-data-retention.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import { replaceFile } from "#runtime/files.ts";
+import type { LogFiles } from "#runtime/logs/log-files.ts";
+import { parseLogLine } from "#runtime/logs/log-line.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import { innerTextErasureFrom } from "#state/feature-levels.ts";
 import { expireBackups, saveErasedListBesideBackups } from "./backup-files.ts";
 import { eraseFromImportRecords } from "./erased-files.ts";
+import { createRecordEraser, jobFields } from "./erased-in-records.ts";
+import { createStateLookup, eraseFromState } from "./erased-in-state.ts";
 import { saveErasedList } from "./erasing.ts";
 import { removeLeavers } from "./leaver-removal.ts";
 import { deleteLeftovers } from "./leftovers.ts";
 import { removeSpentVouchers } from "./spent-vouchers.ts";
-import { createStateLookup, eraseFromState } from "./erased-in-state.ts";
 
 export interface PrivacyUpkeepParts extends Pick<Core, "data" | "box" | "clock" | "log"> {
   readonly accounting: Pick<

@@ -1,17 +1,17 @@
 // The API handlers of the privacy feature.
-import type { User } from "../../domain/people/user.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { withCurrentOrFormerUser } from "../../http/find-user.ts";
-import type { FileAnswer, Handlers } from "../../http/handler.ts";
-import { toFileName } from "../../words/file-name.ts";
-import { say } from "../../words/index.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { withCurrentOrFormerUser } from "#http/find-user.ts";
+import type { FileAnswer, Handlers } from "#http/handler.ts";
+import { toFileName } from "#words/file-name.ts";
+import { say } from "#words/index.ts";
 import { checkErasure } from "./erasure-check.ts";
 import { buildAccessibilityStatement, buildCommonFacts, collectRegisterFacts } from "./papers/facts.ts";
-import { paperFile } from "./papers/paper-file.ts";
 import { renderComplianceDocument } from "./papers/paper.ts";
+import { paperFile } from "./papers/paper-file.ts";
 import { buildPrivacyRegister } from "./papers/privacy-register.ts";
-import type { routes } from "./routes.ts";
 import type { PrivacyView } from "./routes/privacy.ts";
+import type { routes } from "./routes.ts";
 import type { PrivacyContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrivacyContext> = {

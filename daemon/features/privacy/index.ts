@@ -1,22 +1,22 @@
 // Personal data: deletion after the retention period, export and erasure of a person, and the legal
 // documents.
 
-import type { ErasedPeople } from "../../books/index.ts";
-import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { Engine } from "../../boxes/engine.ts";
-import type { EngineAccess } from "../../boxes/offline-adapter.ts";
-import type { StartupCore } from "../../core.ts";
-import type { LoginKeeper } from "../../domain/people/erasure.ts";
-import { eraseFromPushed, listPushedAbout } from "../directories/index.ts";
-import type { ScansService } from "../scans/index.ts";
+import type { ErasedPeople } from "#books/index.ts";
+import type { OpenLedger } from "#books/ledger-reader.ts";
+import type { Engine } from "#boxes/engine.ts";
+import type { EngineAccess } from "#boxes/offline-adapter.ts";
+import type { StartupCore } from "#core.ts";
+import type { LoginKeeper } from "#domain/people/erasure.ts";
+import { eraseFromPushed, listPushedAbout } from "#features/directories/index.ts";
+import { describeChange } from "#features/reports/index.ts";
+import type { ScansService } from "#features/scans/index.ts";
+import { eraseFromSettings, eraseFromTestResults } from "./erased-files.ts";
 import { eraseFromHeldRequests, eraseFromMails } from "./erased-in-queues.ts";
 import { createRecordEraser } from "./erased-in-records.ts";
 import { repeatErasures } from "./erasing.ts";
 import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./expired-data-cleanup.ts";
 import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
-import { eraseFromSettings, eraseFromTestResults } from "./erased-files.ts";
-import { describeChange } from "../reports/index.ts";
 
 export { forgetBackup, rememberBackup } from "./backup-files.ts";
 export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";

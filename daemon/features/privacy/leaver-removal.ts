@@ -1,23 +1,23 @@
 // Removes from the replicated state the users whose account was closed long ago and has no money left.
 // Records keyed by their user id are removed too.
-import type { BoxAccounting } from "../../accounting.ts";
-import type { Books } from "../../books/index.ts";
-import { defined } from "../../domain/defined.ts";
-import { type BoxId, ownerOf, type UserId, userAccount, isUserAccount } from "../../domain/ids.ts";
-import { type Allowance, outstandingAllowance } from "../../domain/boxes/offline-allowance.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import type { Books } from "#books/index.ts";
+import { type Allowance, outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, isUserAccount, ownerOf, type UserId, userAccount } from "#domain/ids.ts";
+import { isOpenOrder } from "#domain/jobs/print-room-order.ts";
 import {
   closedUserRetentionDays,
   daysAfter,
   daysAgo,
   minClosedUserRetentionDays,
-} from "../../domain/people/personal-data-retention.ts";
-import { isOpenOrder } from "../../domain/jobs/print-room-order.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { yieldToEventLoop } from "../../runtime/event-loop.ts";
-import { deriveUserId } from "../directories/index.ts";
-import { forEachConcurrently } from "../lists/index.ts";
+} from "#domain/people/personal-data-retention.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { deriveUserId } from "#features/directories/index.ts";
+import { forEachConcurrently } from "#features/lists/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 
 interface LeaverParts {
   readonly accounting: Pick<BoxAccounting, "query" | "execute" | "outbox" | "trim">;

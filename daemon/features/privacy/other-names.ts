@@ -1,7 +1,7 @@
 // Finds what an erasure must look for besides the logins, names and addresses in a person's record.
-import type { Accounting } from "../../accounting.ts";
-import { accountInName, isGenericName, resemblesPerson } from "../../domain/jobs/taught-name.ts";
-import { listIdentifiers, type User } from "../../domain/people/user.ts";
+import type { Accounting } from "#accounting.ts";
+import { accountInName, isGenericName, resemblesPerson } from "#domain/jobs/taught-name.ts";
+import { listIdentifiers, type User } from "#domain/people/user.ts";
 
 type State = Pick<Accounting, "query">;
 

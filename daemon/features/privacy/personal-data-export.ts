@@ -1,39 +1,39 @@
 // Exports all of one user's personal data as an HTML page, with the same data embedded as JSON.
 
-import type { CloudAccess } from "../../domain/jobs/cloud.ts";
-import { userAccount } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
+import type { Passkey } from "#domain/access/passkey.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { userAccount } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { CloudAccess } from "#domain/jobs/scans/cloud.ts";
+import type { ScanPreferences } from "#domain/jobs/scans/scan-preferences.ts";
+import type { TaughtName } from "#domain/jobs/taught-name.ts";
+import { type BudgetOwner, toBudgetName } from "#domain/limits/purse.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import {
+  type AuditRow,
   endOfJob,
   isMoneyRow,
-  type MoneyRow,
   type JobRow,
+  type MoneyRow,
   type Row,
-  type AuditRow,
-} from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import type { Passkey } from "../../domain/access/passkey.ts";
-import type { Payment } from "../../domain/money/payment.ts";
-import { maxExportedRows } from "../../domain/people/personal-data-retention.ts";
-import { type BudgetOwner, toBudgetName } from "../../domain/limits/purse.ts";
-import type { RefundRequest } from "../../domain/money/refund-request.ts";
-import type { BrowserSession } from "../../domain/access/session-lifetime.ts";
-import type { User, UserCard } from "../../domain/people/user.ts";
-import type { Message } from "../../domain/reports/user-notification.ts";
-import type { QueueToken } from "../../state/keys.ts";
-import type { PayingFacts } from "../../state/queries/limits/paying-facts.ts";
-import { formatDate, formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { messageSentence } from "../../words/messages.ts";
-import { purseLabel } from "../../words/purses.ts";
-import type { ScanPreferences } from "../../domain/jobs/scan-preferences.ts";
-import type { Scan, ScannerSignIn } from "../scans/index.ts";
-import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
-import { writeLongJson } from "../../runtime/long-json.ts";
-import type { TaughtName } from "../../domain/jobs/taught-name.ts";
-import { describeStoredReason } from "../../words/stored-reason.ts";
-import { nameActor } from "../../words/actors.ts";
+} from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { maxExportedRows } from "#domain/people/personal-data-retention.ts";
+import type { User, UserCard } from "#domain/people/user.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
+import { writeLongJson } from "#runtime/formats/long-json.ts";
+import type { PayingFacts } from "#state/queries/limits/paying-facts.ts";
+import type { QueueToken } from "#state/storage/keys.ts";
+import { nameActor } from "#words/actors.ts";
+import { formatDate, formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { messageSentence } from "#words/messages.ts";
+import { purseLabel } from "#words/money/purses.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
 
 export interface PersonData {
   readonly user: User;

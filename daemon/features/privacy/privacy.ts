@@ -1,21 +1,21 @@
 // The privacy operations behind the API: retention, exporting a user's data, and erasing a user.
-import type { Accounting } from "../../accounting.ts";
-import type { LedgerReader } from "../../books/index.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Actor, AuditRow, Row } from "../../domain/money/ledger.ts";
-import { daysAfter } from "../../domain/people/personal-data-retention.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Permission } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import { printerTitles } from "../../http/printer-titles.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import type { Language } from "../../words/index.ts";
-import type { Scan, ScannerSignIn } from "../scans/index.ts";
+import type { Accounting } from "#accounting.ts";
+import type { LedgerReader } from "#books/index.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor, AuditRow, Row } from "#domain/money/ledger.ts";
+import { daysAfter } from "#domain/people/personal-data-retention.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
+import { printerTitles } from "#http/printer-titles.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { encodeInSteps } from "#runtime/formats/long-json.ts";
+import type { ScheduledTask } from "#runtime/periodic-tasks.ts";
+import type { Language } from "#words/index.ts";
 import { eraseUser, refundRequestsOf, saveErasedList } from "./erasing.ts";
 import { type PersonData, renderPersonalDataPage, withoutTitles } from "./personal-data-export.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import { encodeInSteps } from "../../runtime/long-json.ts";
 
 export interface PrivacyParts {
   readonly data: string;

@@ -1,7 +1,7 @@
 // The dependencies that the personal data handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { NetworkService } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import type { NetworkService } from "#features/network/index.ts";
 import type { Privacy } from "./privacy.ts";
 
 export interface PrivacyService extends Pick<NetworkService, "certificates" | "addresses"> {

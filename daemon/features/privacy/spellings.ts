@@ -1,9 +1,9 @@
 // Judges which of a person's logins and names could mean somebody or something else. This is done at the
 // erasure, since only hashes remain afterwards.
-import type { Accounting } from "../../accounting.ts";
-import { maxPhraseWords, type Spellings, splitNameParts } from "../../books/index.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { UserIdentifiers } from "../../domain/people/user.ts";
+import type { Accounting } from "#accounting.ts";
+import { maxPhraseWords, type Spellings, splitNameParts } from "#books/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { UserIdentifiers } from "#domain/people/user.ts";
 
 type State = Pick<Accounting, "query">;
 

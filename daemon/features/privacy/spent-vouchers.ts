@@ -1,8 +1,8 @@
 // Removes batches of vouchers that have been of no use for a year. The ledger keeps what was redeemed.
-import type { BoxAccounting } from "../../accounting.ts";
-import { daysAgo } from "../../domain/people/personal-data-retention.ts";
-import { isBatchEnded, type VoucherBatch, visitBatchPrefix } from "../../domain/money/voucher.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import { isBatchEnded, type VoucherBatch, visitBatchPrefix } from "#domain/money/voucher.ts";
+import { daysAgo } from "#domain/people/personal-data-retention.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 interface SpentVoucherParts {
   readonly accounting: Pick<BoxAccounting, "walk" | "trim">;

@@ -1,6 +1,6 @@
 // French texts for personal data: retention periods, a user's data export, and erasure.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { privacy as english } from "./words.en.ts";
 
 export const privacy: Translation<typeof english> = {

@@ -1,13 +1,13 @@
 // Asks a machine from this box, by each protocol that is set up for it, and filters what it answers. No other
 // port is tried, because a printer may print a question that it does not understand.
-import type { StartupCore } from "../../core.ts";
-import { type Printer, protocolOf } from "../../domain/printers/printing.ts";
-import type { RawAnswers } from "../../printing/printers/drivers/driver-interface.ts";
-import { walkDevice } from "../../printing/printers/recording/snmp-walk.ts";
-import { decodeText, mibColumns } from "../../printing/printers/snmp/mib.ts";
-import type { Printing } from "../../printing/start.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { StartedScans } from "../scans/index.ts";
+import type { StartupCore } from "#core.ts";
+import { type Printer, protocolOf } from "#domain/printers/printing.ts";
+import type { StartedScans } from "#features/scans/index.ts";
+import type { RawAnswers } from "#printing/printers/drivers/driver-interface.ts";
+import { walkDevice } from "#printing/printers/recording/snmp-walk.ts";
+import { decodeText, mibColumns } from "#printing/printers/snmp/mib.ts";
+import type { Printing } from "#printing/start.ts";
+import { isFault } from "#runtime/faults.ts";
 import type { DeviceAnswers } from "./file-format.ts";
 import { keepEscl } from "./kept-escl.ts";
 import { keepIppAttributes } from "./kept-ipp.ts";

@@ -1,5 +1,5 @@
 // The `record` commands, which save what a device answers to a file.
-import { command, noun } from "../../cli/declare.ts";
+import { command, noun } from "#cli/declare.ts";
 
 const saved = { download: true, done: "cli.recording.saved" } as const;
 

@@ -1,8 +1,8 @@
 // Handlers that record a device and answer with the file. The box neither keeps it nor sends it anywhere.
-import { countingOf, type Printer, protocolOf } from "../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { FileAnswer, Handlers } from "../../http/handler.ts";
-import { type Language, say } from "../../words/index.ts";
+import { countingOf, type Printer, protocolOf } from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { FileAnswer, Handlers } from "#http/handler.ts";
+import { type Language, say } from "#words/index.ts";
 import { type DeviceAnswers, type Recording, writeRecording } from "./file-format.ts";
 import { completeMachine, findNamed, type MachineNames } from "./machine.ts";
 import type { routes } from "./routes.ts";

@@ -1,5 +1,5 @@
 // Recordings: what a printer, copier or scanner answers, in a file that names nobody and that a test can replay.
-import type { StartupCore } from "../../core.ts";
+import type { StartupCore } from "#core.ts";
 import { type RecorderParts, recordMachine, serveOtherBoxes } from "./recorder.ts";
 import type { RecordingsService } from "./service.ts";
 

@@ -1,5 +1,5 @@
 // Chooses what a recording keeps of a scanner's eSCL documents. Pure.
-import { readXml, type XmlElement } from "../../runtime/xml.ts";
+import { readXml, type XmlElement } from "#runtime/formats/xml.ts";
 import type { TextFilter } from "./text-filter.ts";
 
 const containers =

@@ -1,6 +1,6 @@
 // Chooses what a recording keeps of a printer's IPP attributes. Pure.
-import { plainText } from "../../ipp-protocol/build.ts";
-import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
+import { plainText } from "#ipp-protocol/build.ts";
+import { type Attribute, tags, type Value } from "#ipp-protocol/message.ts";
 import type { RecordedAttributes, RecordedValue } from "./file-format.ts";
 import type { TextFilter } from "./text-filter.ts";
 

@@ -1,5 +1,5 @@
 // Chooses what a recording keeps of a printer's answers to PJL's INFO. Pure.
-import type { PjlEntries, PjlMessage } from "../../printing/printers/drivers/pjl-messages.ts";
+import type { PjlEntries, PjlMessage } from "#printing/printers/drivers/pjl/pjl-messages.ts";
 import type { TextFilter } from "./text-filter.ts";
 
 const keptEntries: ReadonlySet<string> = new Set([

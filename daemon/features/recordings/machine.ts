@@ -1,10 +1,10 @@
 // Finds the printer, the copier and the scanner that are one machine.
 import { z } from "zod";
-import type { Core } from "../../core.ts";
-import type { Scanner } from "../../domain/jobs/scan.ts";
-import type { Copier } from "../../domain/printers/copier.ts";
-import { toOwnHost } from "../../domain/printers/metered-device.ts";
-import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
+import type { Core } from "#core.ts";
+import type { Scanner } from "#domain/jobs/scans/scan.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { toOwnHost } from "#domain/printers/metered-device.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 
 export const machineNames = z
   .object({ printer: z.string(), copier: z.string(), scanner: z.string() })

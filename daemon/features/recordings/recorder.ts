@@ -1,11 +1,11 @@
 // Records a machine at the box that reaches it, and gathers its trials from the boxes at which they were made.
 import { z } from "zod";
-import type { ClusterAccess } from "../../boxes/engine.ts";
-import { readJson } from "../../boxes/voter-calls.ts";
-import type { BoxRecord } from "../../domain/boxes/box.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { owningBoxOf } from "../../printing/printers/drivers/registry.ts";
-import { loggedTrial, type TrialLog } from "../../printing/printers/recording/trial-log.ts";
+import type { ClusterAccess } from "#boxes/engine.ts";
+import { readJson } from "#boxes/voters/voter-calls.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { owningBoxOf } from "#printing/printers/drivers/registry.ts";
+import { loggedTrial, type TrialLog } from "#printing/printers/recording/trial-log.ts";
 import { type AskingParts, askDevice, askTimeoutMs } from "./ask-device.ts";
 import { type DeviceAnswers, deviceAnswers, type Recording } from "./file-format.ts";
 import { findNamed, type Machine, type MachineNames, machineNames } from "./machine.ts";

@@ -1,8 +1,8 @@
 // Routes that record a device. Whoever may set the device up may record it.
 import { z } from "zod";
-import { namePattern } from "../../domain/ids.ts";
-import { defineRoutes, usualSafeguards } from "../../http/route.ts";
-import { printerName } from "../../http/schemas/shapes.ts";
+import { namePattern } from "#domain/ids.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { printerName } from "#http/schemas/shapes.ts";
 
 const recording = { who: "operator", ...usualSafeguards, answer: z.any(), file: true } as const;
 const name = z.string().regex(namePattern);

@@ -1,5 +1,5 @@
 // What the handlers of recordings need in addition to `Core`.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import type { Machine } from "./machine.ts";
 import type { recordMachine } from "./recorder.ts";
 

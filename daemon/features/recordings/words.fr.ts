@@ -1,6 +1,6 @@
 // French texts for the recordings of devices.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { recordings as english } from "./words.en.ts";
 
 export const recordings: Translation<typeof english> = {

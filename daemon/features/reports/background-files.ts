@@ -1,9 +1,9 @@
 // Generates report files in the background, and keeps each for a day for the user who requested it.
-import type { Core } from "../../core.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { say } from "#words/index.ts";
 import { generateReportFile, reportMediaTypes } from "./files.ts";
 import type { PreparedReportFile } from "./long-report.ts";
 import type { ReportFileView } from "./routes/report-files.ts";

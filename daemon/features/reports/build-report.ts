@@ -1,10 +1,13 @@
 // Builds a report's table from the ledger and the box's current data.
-import type { Core } from "../../core.ts";
-import { addDays, firstDayOfSpan, type Period, previousPeriod } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
-import type { UnitKind } from "../../domain/people/organisational-unit.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { addDays, firstDayOfSpan, type Period, previousPeriod } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   isDeviceReport,
   isJobReport,
@@ -14,27 +17,24 @@ import {
   type ReportKey,
   type ReportName,
   type SumsQuery,
-} from "../../domain/reports/report.ts";
-import type { User } from "../../domain/people/user.ts";
-import { withCurrentOrFormerUser } from "../../http/find-user.ts";
-import { parseTimestamp } from "../../runtime/clock.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { formatWhen } from "../../words/format.ts";
-import { fill, isKey, type Language, say } from "../../words/index.ts";
-import { jobDetailsOf, toStatementRows } from "../credit/index.ts";
+} from "#domain/reports/report.ts";
+import { jobDetailsOf, toStatementRows } from "#features/credit/index.ts";
+import { withCurrentOrFormerUser } from "#http/find-user.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { dayAt } from "#runtime/days.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { formatWhen } from "#words/format.ts";
+import { fill, isKey, type Language, say } from "#words/index.ts";
 import { buildCostTable } from "./cost-report.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { jobReportDefinitions } from "./job-report-definitions.ts";
 import { buildMeterReport } from "./meter-report.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
-import { toTimeRange } from "../../http/report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
 import { buildTakingsTable } from "./takings-report.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import type { MoneyRow } from "../../domain/money/ledger.ts";
-import type { LongWork } from "../../domain/long-work.ts";
 
 /** Limit on the entries of an account statement: about forty a day for a year. */
 const maxStatementEntries = 15_000;

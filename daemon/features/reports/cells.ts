@@ -1,11 +1,11 @@
 // Formats a report's numbers for display.
-import { money } from "../../domain/money/money.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
-import type { Language } from "../../words/say.ts";
+import { money } from "#domain/money/money.ts";
+import { sumBy } from "#domain/sum.ts";
+import { formatCount, formatDecimal, formatMoney, formatWhen } from "#words/format.ts";
+import { localeOf } from "#words/languages.ts";
+import type { Language } from "#words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
-import { localeOf } from "../../words/languages.ts";
 
 /** Formats a value according to its column's kind and the reader's language. `null` gives an empty cell. */
 export function formatReportCell(

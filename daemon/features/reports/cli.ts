@@ -2,16 +2,16 @@
 // mail.
 import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
-import { choice, command, type Context, flag, type Lines, noun, text } from "../../cli/declare.ts";
-import { splitList } from "../../cli/input.ts";
-import { mailSpans } from "../../domain/reports/report-mail.ts";
+import { type Context, choice, command, flag, type Lines, noun, text } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
 import {
   mailedReports,
   type ReportFormat,
   reportFormats,
   reportKeys,
   reportNames,
-} from "../../domain/reports/report.ts";
+} from "#domain/reports/report.ts";
+import { mailSpans } from "#domain/reports/report-mail.ts";
 import { formatReportRow } from "./cells.ts";
 import { generateReportFile } from "./files.ts";
 import { maxPdfRows } from "./long-report.ts";

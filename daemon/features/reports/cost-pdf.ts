@@ -5,14 +5,16 @@ import {
   drawing,
   heading,
   paragraph,
-  singleLine,
   type Span,
+  singleLine,
   space,
   stack,
-} from "../../runtime/paper/blocks.ts";
-import { accent, type Paper, type Pen, type Place } from "../../runtime/paper/paper.ts";
-import { layOutTable, type TableColumn, type TableRow } from "../../runtime/paper/table.ts";
-import { buildCurvePath, listAxisTicks, placeChartLines } from "../../words/chart.ts";
+} from "#runtime/paper/blocks.ts";
+import { accent, type Paper, type Pen, type Place } from "#runtime/paper/paper.ts";
+import { layOutTable, type TableColumn, type TableRow } from "#runtime/paper/table.ts";
+import { buildCurvePath, listAxisTicks, placeChartLines } from "#words/chart.ts";
+import { formatCount, formatRoundMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import {
   costColumnAt,
   describeYearChange,
@@ -20,9 +22,7 @@ import {
   formatShare,
   formatShortMonth,
   nameYear,
-} from "../../words/costs.ts";
-import { formatCount, formatRoundMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#words/money/costs.ts";
 import type { CostTrend } from "./routes/reports.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 

@@ -1,8 +1,8 @@
 // Builds the cost report, which shows each row's cost, its cost a year earlier and its remaining budget.
-import type { Core } from "../../core.ts";
-import { describeBudgetYear, forecastRunningOut } from "../../domain/limits/budget-outlook.ts";
-import { periodOneYearEarlier } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
+import type { Core } from "#core.ts";
+import { periodOneYearEarlier } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { describeBudgetYear, forecastRunningOut } from "#domain/limits/budget-outlook.ts";
 import {
   costOf,
   isReportLineShown,
@@ -11,14 +11,14 @@ import {
   type ReportKey,
   type ReportSums,
   type SumsQuery,
-} from "../../domain/reports/report.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { say } from "../../words/index.ts";
+} from "#domain/reports/report.ts";
+import { describeBudgets } from "#http/budget-standings.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import { dayAt } from "#runtime/days.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { say } from "#words/index.ts";
 import { computeCostTrend } from "./cost-trend.ts";
-import { toTimeRange } from "../../http/report-period.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "./table.ts";
-import { describeBudgets } from "../../http/budget-standings.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
 
 /** The report sums any further lines in one row. The volume reports list them all. */
 const maxLines = 1_000;

@@ -1,5 +1,5 @@
 // Computes a year's monthly figures, compares them with the previous year's, and forecasts the rest.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import {
   type Calendar,
   daysBetween,
@@ -8,19 +8,19 @@ import {
   periodOn,
   periodOneYearEarlier,
   splitByMonth,
-} from "../../domain/calendar.ts";
-import { minDaysForForecast } from "../../domain/limits/budget-outlook.ts";
-import { defined } from "../../domain/defined.ts";
+} from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { minDaysForForecast } from "#domain/limits/budget-outlook.ts";
 import {
   costOf,
   type PeriodsQuery,
   pagesOf,
   type ReportSums,
   totalSavingsOf,
-} from "../../domain/reports/report.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { toTimeRange } from "../../http/report-period.ts";
+} from "#domain/reports/report.ts";
+import { sumBy } from "#domain/sum.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import { dayAt } from "#runtime/days.ts";
 import type { CostTrend, Measures } from "./routes/reports.ts";
 
 /** A month or year counts as fully recorded if the ledger's first job is at most this many days into it. */

@@ -1,13 +1,13 @@
 // Writes a report as CSV, with the separator and decimal sign of the reader's language and with formulas
 // neutralised.
 
-import { dateOf } from "../../runtime/clock.ts";
-import { escapeCsvCell } from "../../runtime/sheets/csv-cell.ts";
-import type { Language } from "../../words/say.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { escapeCsvCell } from "#runtime/sheets/csv-cell.ts";
+import { hasDecimalComma } from "#words/format.ts";
+import { localeOf } from "#words/languages.ts";
+import type { Language } from "#words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableColumn, Sheet, SheetRow } from "./table.ts";
-import { hasDecimalComma } from "../../words/format.ts";
-import { localeOf } from "../../words/languages.ts";
 
 /** Without this mark, spreadsheets read UTF-8 as a legacy encoding. */
 const byteOrderMark = "\uFEFF";

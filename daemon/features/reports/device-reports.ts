@@ -1,19 +1,19 @@
 // Reports about printers and boxes, from the alerts in the ledger.
 
-import type { Core } from "../../core.ts";
-import { findNamedBox } from "../../domain/boxes/box-names.ts";
+import type { Core } from "#core.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type AlertCause,
   type AlertCoverage,
   type AlertDevice,
   type AlertQuery,
   noAlerts,
-} from "../../domain/reports/alert.ts";
-import { defined } from "../../domain/defined.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { wallTimeOf } from "../../runtime/days.ts";
-import { formatDay } from "../../words/format.ts";
-import { say } from "../../words/index.ts";
+} from "#domain/reports/alert.ts";
+import { wallTimeOf } from "#runtime/days.ts";
+import { formatDay } from "#words/format.ts";
+import { say } from "#words/index.ts";
 import { alertsTable, type DeviceLine, operationsTable } from "./devices.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 

@@ -1,17 +1,18 @@
 // Reports on printers and boxes: how often and how long each was out of order, and the underlying alerts.
+
+import { defined } from "#domain/defined.ts";
 import {
   type Alert,
   type AlertCause,
   alertCauses,
   type DeviceAlerts,
   noAlerts,
-} from "../../domain/reports/alert.ts";
-import { defined } from "../../domain/defined.ts";
-import { sumAll } from "../../domain/sum.ts";
-import { hourMs } from "../../domain/time-units.ts";
-import { type Language, say } from "../../words/index.ts";
-import { standstillSentence } from "../../words/standstill.ts";
-import { supplyName } from "../../words/supplies.ts";
+} from "#domain/reports/alert.ts";
+import { sumAll } from "#domain/sum.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { type Language, say } from "#words/index.ts";
+import { standstillSentence } from "#words/printing/standstill.ts";
+import { supplyName } from "#words/printing/supplies.ts";
 import type { ReportColumn } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
 

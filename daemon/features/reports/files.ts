@@ -2,10 +2,10 @@
 // responsive.
 
 import type { Readable } from "node:stream";
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import type { ReportFormat } from "../../domain/reports/report.ts";
-import { makeFileInThread, streamFileFromThread } from "../../runtime/file-threads/runner.ts";
-import type { Language } from "../../words/index.ts";
+import type { Letterhead } from "#domain/boxes/establishment.ts";
+import type { ReportFormat } from "#domain/reports/report.ts";
+import { makeFileInThread, streamFileFromThread } from "#runtime/file-threads/runner.ts";
+import type { Language } from "#words/index.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
 export const reportMediaTypes: Readonly<Record<ReportFormat, string>> = {

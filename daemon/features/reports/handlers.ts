@@ -1,9 +1,10 @@
 // The API handlers of the reports feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, notFound } from "../../domain/refusal.ts";
-import type { ReportMail } from "../../domain/reports/report-mail.ts";
-import { withCurrentOrFormerUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, notFound } from "#domain/refusal.ts";
+import type { ReportMail } from "#domain/reports/report-mail.ts";
+import { withCurrentOrFormerUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
+import { zoneOfReport } from "#http/report-period.ts";
 import { exportAuditList } from "./audit/export.ts";
 import { listChanges, listSignIns, readChanges, readSignIns } from "./audit/lists.ts";
 import { exportEntries, summarizeEntries } from "./bookkeeping/entries.ts";
@@ -13,10 +14,9 @@ import { reportMediaTypes, streamReportFile } from "./files.ts";
 import { prepareReportFile } from "./long-report.ts";
 import { addReportMail } from "./report-mail-setup.ts";
 import { sendReportNow } from "./report-mails.ts";
-import { zoneOfReport } from "../../http/report-period.ts";
-import type { routes } from "./routes.ts";
 import type { ReportMailView } from "./routes/report-mails.ts";
 import type { ReportView } from "./routes/reports.ts";
+import type { routes } from "./routes.ts";
 import type { ReportsContext } from "./service.ts";
 import { getReportSiteName } from "./site-name.ts";
 import { closeMonth, listStatements } from "./statements/closed-months.ts";

@@ -1,5 +1,5 @@
 // Reports: as tables, as files and by mail; the console's overview; a person's timeline.
-import type { StartupCore } from "../../core.ts";
+import type { StartupCore } from "#core.ts";
 import { BackgroundFiles } from "./background-files.ts";
 import { Overview } from "./overview.ts";
 import { scheduleReportMails } from "./report-mails.ts";

@@ -1,6 +1,6 @@
 // Defines the reports about print jobs. Each definition says how jobs are grouped into the report's lines,
 // which columns the report has, and what the bars of its chart show.
-import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/reports/paper-footprint.ts";
+import { carbonOfSheet, energyOfSheet, type PaperFactors } from "#domain/reports/paper-footprint.ts";
 import {
   type JobReportName,
   pagesOf,
@@ -8,9 +8,9 @@ import {
   type ReportLine,
   type ReportSums,
   totalSavingsOf,
-} from "../../domain/reports/report.ts";
-import type { SavingFilter } from "../../domain/reports/saving.ts";
-import type { Key } from "../../words/index.ts";
+} from "#domain/reports/report.ts";
+import type { SavingFilter } from "#domain/reports/saving.ts";
+import type { Key } from "#words/index.ts";
 
 export type ColumnKind = "text" | "count" | "decimal" | "percent" | "money" | "date" | "time";
 

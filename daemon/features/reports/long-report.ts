@@ -1,13 +1,13 @@
 // Reads a report for a file, in pages, so that a long one does not hold up the box.
-import { assert } from "../../domain/bug.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { ReportName } from "../../domain/reports/report.ts";
-import { toFileName } from "../../words/file-name.ts";
-import type { Language } from "../../words/index.ts";
-import { say } from "../../words/say.ts";
+import { assert } from "#domain/bug.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { ReportName } from "#domain/reports/report.ts";
+import { zoneOfReport } from "#http/report-period.ts";
+import { toFileName } from "#words/file-name.ts";
+import type { Language } from "#words/index.ts";
+import { say } from "#words/say.ts";
 import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
 import type { MoreRows, ReportFileRequest } from "./files.ts";
-import { zoneOfReport } from "../../http/report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { getReportSiteName } from "./site-name.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";

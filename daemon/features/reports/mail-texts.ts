@@ -1,9 +1,9 @@
 // Builds the subject and body of a report email, with the totals and the largest lines.
 
-import { parseTimestamp } from "../../runtime/clock.ts";
-import { escapeHtml } from "../../runtime/mail/html.ts";
-import { formatDay } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { escapeHtml } from "#runtime/mail/html.ts";
+import { formatDay } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import { formatReportRow } from "./cells.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 

@@ -1,16 +1,16 @@
 // The report for a lessor: each device's counters on the last day of a period, and its pages in the period.
-import type { MeterPeriod } from "../../books/meter-readings.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { detailCounters } from "../../domain/printers/meter-reading.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { parseTimestamp } from "../../runtime/clock.ts";
-import { dayAt } from "../../runtime/days.ts";
-import { flatMapInTurns } from "../../runtime/event-loop.ts";
-import { formatDay } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { listDevices, readMeterPeriods } from "../meters/index.ts";
+import type { MeterPeriod } from "#books/reports/meter-readings.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { detailCounters } from "#domain/printers/meter-reading.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { listDevices, readMeterPeriods } from "#features/meters/index.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { dayAt } from "#runtime/days.ts";
+import { flatMapInTurns } from "#runtime/event-loop.ts";
+import { formatDay } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import type { DeviceReportQuery } from "./device-reports.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 

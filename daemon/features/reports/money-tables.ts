@@ -1,12 +1,13 @@
 // Reports about money: transactions by kind, and one user's account statement.
-import type { AdjustmentPurpose, UnpaidOrigin } from "../../domain/money/credit-origin.ts";
-import { findMovement, movements, type PaymentMeans } from "../../domain/money/movement.ts";
-import { noSums, type ReportResult, type ReportSums } from "../../domain/reports/report.ts";
-import { sumBy, totalAmount } from "../../domain/sum.ts";
-import { movementLabelOf } from "../../words/movement-label.ts";
-import { type Language, say } from "../../words/say.ts";
+
+import { suspenseAccount } from "#domain/ids.ts";
+import type { AdjustmentPurpose, UnpaidOrigin } from "#domain/money/credit-origin.ts";
+import { findMovement, movements, type PaymentMeans } from "#domain/money/movement.ts";
+import { noSums, type ReportResult, type ReportSums } from "#domain/reports/report.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { movementLabelOf } from "#words/money/movement-label.ts";
+import { type Language, say } from "#words/say.ts";
 import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
-import { suspenseAccount } from "../../domain/ids.ts";
 
 /** The titles of the tills of payment devices, by the names that the box gave them. */
 type DeviceTills = ReadonlyMap<string, string>;

@@ -1,13 +1,13 @@
 // Sums the pages and money of the last days, and this month's cost against the same month of last year. Days
 // are those of the local time zone.
-import type { Takings } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { addDays, daysBetween, firstDayOfNextSpan } from "../../domain/calendar.ts";
-import { costOf, pagesOf } from "../../domain/reports/report.ts";
-import { hourMs, minuteMs } from "../../domain/time-units.ts";
-import { dayAt, lastDays } from "../../runtime/days.ts";
-import { RecentResults } from "../../runtime/recent-results.ts";
-import { toTimeRange } from "../../http/report-period.ts";
+import type { Takings } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { addDays, daysBetween, firstDayOfNextSpan } from "#domain/calendar.ts";
+import { costOf, pagesOf } from "#domain/reports/report.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import { dayAt, lastDays } from "#runtime/days.ts";
+import { RecentResults } from "#runtime/recent-results.ts";
 import type { DayView, MonthView } from "./routes/overview.ts";
 
 /** How long a past day's sums are cached. They change only when ledger rows for that day arrive late. */

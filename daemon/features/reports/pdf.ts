@@ -1,6 +1,6 @@
 // Renders a report as a PDF: the letterhead, a bar chart of the largest lines, and the full table.
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import { parseTimestamp } from "../../runtime/clock.ts";
+import type { Letterhead } from "#domain/boxes/establishment.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
 import {
   type Block,
   columns,
@@ -9,12 +9,12 @@ import {
   mainHeading,
   paragraph,
   space,
-} from "../../runtime/paper/blocks.ts";
-import { type PaperFile, renderPages } from "../../runtime/paper/pages.ts";
-import { accent, grey } from "../../runtime/paper/paper.ts";
-import { layOutTable, type TableColumn } from "../../runtime/paper/table.ts";
-import { formatDay } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#runtime/paper/blocks.ts";
+import { type PaperFile, renderPages } from "#runtime/paper/pages.ts";
+import { accent, grey } from "#runtime/paper/paper.ts";
+import { layOutTable, type TableColumn } from "#runtime/paper/table.ts";
+import { formatDay } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import { barLengthOf, formatReportCell, formatReportRow } from "./cells.ts";
 import { layOutCosts } from "./cost-pdf.ts";
 import type { ReportTable } from "./table.ts";

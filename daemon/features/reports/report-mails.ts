@@ -1,29 +1,29 @@
 // Mails reports to their recipients once a period is over.
 
-import { isClockInDoubt } from "../../domain/boxes/clock-trust.ts";
 import { hash } from "node:crypto";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { nobody } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { heading, opens } from "#domain/access/credential-trust.ts";
+import { isClockInDoubt } from "#domain/boxes/clock-trust.ts";
+import { defined } from "#domain/defined.ts";
+import { nobody } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   firstDayOfLastEndedSpan,
   isReportMailDue,
   lastDayOfSpan,
   type ReportMail,
-} from "../../domain/reports/report-mail.ts";
-import { restrictToReach } from "../../http/operator-scope.ts";
-import type { Mail } from "../../runtime/mail/smtp.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import { type Language, languageOf } from "../../words/index.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import { findRecipientsByRole } from "../notifications/index.ts";
+} from "#domain/reports/report-mail.ts";
+import { findRecipientsByRole } from "#features/notifications/index.ts";
+import { restrictToReach } from "#http/operator-scope.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { type Language, languageOf } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import { generateReportFile, reportMediaTypes } from "./files.ts";
 import { buildLongReport, countReportRows, maxPdfRows, nameReportFile } from "./long-report.ts";
 import { buildReportMail } from "./mail-texts.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { getReportSiteName } from "./site-name.ts";
-import { heading, opens } from "../../domain/access/credential-trust.ts";
 
 /** How often to check for due reports, and so how late a report can be. */
 const checkIntervalMs = 10 * 60_000;

@@ -1,7 +1,7 @@
 // Worker thread that renders report files for `daemon/features/reports/files.ts`.
 
 import { workerData } from "node:worker_threads";
-import { reportProgress, requestBatch, sendFile } from "../../runtime/file-threads/worker.ts";
+import { reportProgress, requestBatch, sendFile } from "#runtime/file-threads/worker.ts";
 import { formatCsvHeader, formatCsvRows } from "./csv.ts";
 import type { ReportFileRequest } from "./files.ts";
 import type { ReportTableRow } from "./table.ts";

@@ -1,5 +1,5 @@
 // Finds the boxes whose jobs of a period may not be in the ledger yet.
-import type { Language } from "../../words/index.ts";
+import type { Language } from "#words/index.ts";
 import type { ReportSources } from "./report-sources.ts";
 
 /** Lists the boxes that were last seen before `to`, in ms since 1970, and those whose journal is not booked. */

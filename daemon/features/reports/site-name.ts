@@ -1,6 +1,6 @@
 // Computes the name in the heading of reports. Every box computes the same name, so a report is identical
 // wherever it is generated.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 
 /** The most site names to list in a report's heading. More would not fit. */
 const maxSites = 3;

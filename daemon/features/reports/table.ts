@@ -1,7 +1,9 @@
 // A report as a table of numbers, shared by web pages, files and emails.
-import type { AlertCause } from "../../domain/reports/alert.ts";
-import { defined } from "../../domain/defined.ts";
-import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/reports/paper-footprint.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type LongWork, mapInSteps, sortInSteps } from "#domain/long-work.ts";
+import type { AlertCause } from "#domain/reports/alert.ts";
+import { carbonOfSheet, energyOfSheet, type PaperFactors } from "#domain/reports/paper-footprint.ts";
 import {
   compareByPages,
   hasSharedPayer,
@@ -13,10 +15,10 @@ import {
   type ReportName,
   type ReportResult,
   type ReportSums,
-} from "../../domain/reports/report.ts";
-import type { SavingFilter } from "../../domain/reports/saving.ts";
-import { formatDecimal } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+} from "#domain/reports/report.ts";
+import type { SavingFilter } from "#domain/reports/saving.ts";
+import { formatDecimal } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import {
   type ColumnKind,
   type LineContext,
@@ -25,7 +27,6 @@ import {
   unpaidColumn,
 } from "./job-report-definitions.ts";
 import type { CostTrend } from "./routes/reports.ts";
-import { type LongWork, mapInSteps, sortInSteps } from "../../domain/long-work.ts";
 
 export interface ReportTable {
   readonly title: string;

@@ -1,9 +1,9 @@
 // The report of takings: the money that was taken and given back, where and in which form.
-import type { Core } from "../../core.ts";
-import type { TillName } from "../../domain/ids.ts";
-import type { PaymentLine, PaymentsQuery } from "../../domain/reports/report.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { TillName } from "#domain/ids.ts";
+import type { PaymentLine, PaymentsQuery } from "#domain/reports/report.ts";
+import { sumBy } from "#domain/sum.ts";
+import { type Language, say } from "#words/index.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
 /** Payments of earlier days that reached the ledger since the row `after` get a line of their own. */

@@ -1,14 +1,14 @@
 // Joins a stopped print, its rests and the pages that came out late into one story for the timeline.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId, UserId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "../../domain/jobs/job-parts.ts";
-import { endOfJob, type JobRow } from "../../domain/money/ledger.ts";
-import { countSides } from "../../domain/jobs/output-order.ts";
-import type { TimelineEntry } from "../../http/schemas/timeline.ts";
-import { type Language, say } from "../../words/index.ts";
-import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "#domain/jobs/job-parts.ts";
+import { countSides } from "#domain/jobs/options/output-order.ts";
+import { endOfJob, type JobRow } from "#domain/money/ledger.ts";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { type Language, say } from "#words/index.ts";
+import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
 
 type Part = NonNullable<TimelineEntry["parts"]>[number];
 

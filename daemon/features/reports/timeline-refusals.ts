@@ -1,18 +1,18 @@
 // Explains the refusals of a person's timeline in the sentences of the trial.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Refusal } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import {
   certainRefusalOf,
   missingCreditOf,
   type ReleaseStep,
   toRefusedStep,
-} from "../../domain/jobs/release-step.ts";
-import type { Language } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { stepSentence, waySentence } from "../../words/release-steps.ts";
+} from "#domain/jobs/release-step.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Language } from "#words/index.ts";
+import { stepSentence, waySentence } from "#words/printing/release-steps.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 /** Returns why no printer takes a held job now, with the steps that say so and the ways out. */
 export function explainHeldJob(

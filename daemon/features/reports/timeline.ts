@@ -1,12 +1,13 @@
 // Builds a user's timeline: waiting and printing jobs, then past events from the ledger. Each entry has a
 // reason and a suggested remedy.
 
-import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
-import type { Core } from "../../core.ts";
-import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
-import { defined } from "../../domain/defined.ts";
-import { type JobId, userAccount } from "../../domain/ids.ts";
-import { defaultDeletionReason, isHeld, type Job } from "../../domain/jobs/job.ts";
+import type { TimelineQuery, TimelineRow } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, userAccount } from "#domain/ids.ts";
+import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
+import { missingCreditOf } from "#domain/jobs/release-step.ts";
+import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import {
   type Actor,
   type AttemptRow,
@@ -14,23 +15,22 @@ import {
   type JobRow,
   type MoneyRow,
   stopperOf,
-} from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { TimelineEntry } from "../../http/schemas/timeline.ts";
-import { formatMoney } from "../../words/format.ts";
-import { missingCreditOf } from "../../domain/jobs/release-step.ts";
-import { byNameOf } from "../../http/person-names.ts";
-import { type Language, say } from "../../words/index.ts";
-import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { describeMovementReason, summarizeJobMoney } from "../credit/index.ts";
-import { boxLabelOf, buildJobView, isToBeDeleted } from "../jobs/index.ts";
+} from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { describeMovementReason, summarizeJobMoney } from "#features/credit/index.ts";
+import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
+import { byNameOf } from "#http/person-names.ts";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
 import type { ReportsContext } from "./service.ts";
 import { describePart, toPartsField } from "./timeline-parts.ts";
 import { explainHeldJob, explainPastRefusal } from "./timeline-refusals.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
-import { describeStoredReason } from "../../words/stored-reason.ts";
 
 /** Reads one page of a person's timeline. The first page also has the jobs that wait or print now. */
 export async function readTimeline(

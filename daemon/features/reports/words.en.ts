@@ -1,6 +1,7 @@
 // All English texts of reports.
-import { auditActs } from "./words/audit-acts.en.ts";
+
 import { audit } from "./words/audit.en.ts";
+import { auditActs } from "./words/audit-acts.en.ts";
 import { bookkeeping } from "./words/bookkeeping.en.ts";
 import { overview } from "./words/overview.en.ts";
 import { reports } from "./words/reports.en.ts";

@@ -1,6 +1,7 @@
 // Tous les textes français des rapports.
-import { auditActs } from "./words/audit-acts.fr.ts";
+
 import { audit } from "./words/audit.fr.ts";
+import { auditActs } from "./words/audit-acts.fr.ts";
 import { bookkeeping } from "./words/bookkeeping.fr.ts";
 import { overview } from "./words/overview.fr.ts";
 import { reports } from "./words/reports.fr.ts";

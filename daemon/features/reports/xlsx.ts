@@ -1,7 +1,7 @@
 // Writes a report as XLSX with real numbers, percentages and amounts. Rows are compressed as they are
 // written, so large reports need little memory.
 import { strToU8, Zip, ZipDeflate } from "fflate";
-import { dayMs } from "../../domain/time-units.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type { ReportTable, Sheet, SheetRow } from "./table.ts";
 
 /**

@@ -1,19 +1,19 @@
 // The `scan` commands: set up scanners and scan destinations, and list recent scans.
 import {
   type Answer,
+  type Context,
   choice,
   command,
-  type Context,
   type Fields,
   flag,
   noun,
   onOrOff,
   text,
-} from "../../cli/declare.ts";
-import { promptLine, splitWords } from "../../cli/input.ts";
-import { defined } from "../../domain/defined.ts";
-import { scanTargets } from "../../domain/jobs/scan.ts";
-import { formatBytes } from "../../words/format.ts";
+} from "#cli/declare.ts";
+import { promptLine, splitWords } from "#cli/input.ts";
+import { defined } from "#domain/defined.ts";
+import { scanTargets } from "#domain/jobs/scans/scan.ts";
+import { formatBytes } from "#words/format.ts";
 
 export const scanCommands = noun("scan", [
   command("list", {

@@ -2,18 +2,18 @@
 // scanner.
 
 import { Readable } from "node:stream";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ScanId } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { userNameOf } from "../../http/person-names.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { ScanId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import type { Handlers } from "#http/handler.ts";
+import { userNameOf } from "#http/person-names.ts";
+import { buildPreferencesView, saveCloudFolder, savePreferences } from "./destinations/preferences.ts";
 import { deliveredScanName } from "./incomplete-scans.ts";
 import { buildKioskScanView, startKioskScan } from "./kiosk-scan.ts";
 import type { ScanAction } from "./personal-scans.ts";
-import { buildPreferencesView, saveCloudFolder, savePreferences } from "./preferences.ts";
 import type { routes, ScanView } from "./routes.ts";
 import { downloadScan } from "./scan-download.ts";
 import { removeScanner, saveScanner, saveScanning } from "./scan-setup.ts";

@@ -1,6 +1,6 @@
 // Incomplete scans: why they were cut off, and how their file names and emails say so.
-import type { CutReason } from "../../domain/jobs/scan.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { CutReason } from "#domain/jobs/scans/scan.ts";
+import { type Language, say } from "#words/index.ts";
 import type { Scan } from "./scan-store.ts";
 
 /** Thrown by a scan's page stream when it ends early for a known reason. */

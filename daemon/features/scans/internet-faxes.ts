@@ -1,14 +1,14 @@
 // Accepts Internet faxes (ITU-T T.37): TIFF files that a scanner mails through this box to any address other
 // than the mail-to-print address.
-import { isRefusal } from "../../domain/refusal.ts";
-import type { ReceivedMail } from "../../runtime/mail/received/received-mail.ts";
-import { sniffFormat } from "../../printing/documents/format-detection.ts";
-import type { ReceivedDocument } from "../../runtime/mail/received/mail-documents.ts";
-import type { FaxOutcome } from "../../runtime/mail/received/smtp-listener.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
+import type { ReceivedDocument } from "#runtime/mail/received/mail-documents.ts";
+import type { ReceivedMail } from "#runtime/mail/received/received-mail.ts";
+import type { FaxOutcome } from "#runtime/mail/received/smtp-listener.ts";
+import type { ScannerMail } from "./mailed-scans.ts";
 import { edgesOf } from "./scan-receiving.ts";
 import { maySendFaxes } from "./scanners.ts";
 import type { ScansContext } from "./service.ts";
-import type { ScannerMail } from "./mailed-scans.ts";
 
 /** Returns a mail's only file, if that is a TIFF. */
 export function findFaxFile({ documents: [file, another] }: ReceivedMail): ReceivedDocument | undefined {

@@ -1,13 +1,13 @@
 // Scanning at a terminal's screen: what the screen shows, and who may start a scan.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CopierName, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { rightByScanTarget, type Scanner } from "../../domain/jobs/scan.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Language } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { CopierName, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
+import { rightByScanTarget, type Scanner } from "#domain/jobs/scans/scan.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import type { Language } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { KioskScanView, routes } from "./routes.ts";
 import { defaultScanTarget, isCountedByCopier, listScanners } from "./scanners.ts";
 import type { ScansContext } from "./service.ts";

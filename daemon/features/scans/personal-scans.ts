@@ -1,17 +1,17 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, ScanId, UserId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { ScanTarget } from "../../domain/jobs/scan.ts";
-import { isSessionExpired, isSessionOfCurrentStay } from "../../domain/access/session-lifetime.ts";
-import { isUserActive } from "../../domain/people/user.ts";
-import type { DocumentPeers } from "../../printing/jobs/remote-documents.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { tokenHash } from "../../runtime/secrets.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { isSessionExpired, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
+import type { ScanTarget } from "#domain/jobs/scans/scan.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { tokenHash } from "#runtime/crypto/secrets.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
 

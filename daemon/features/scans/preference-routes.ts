@@ -1,6 +1,6 @@
 // Routes by which people choose what is done with their scans, and connect their cloud folder.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 
 const preferencesView = z
   .object({
@@ -69,7 +69,7 @@ export const preferenceRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ folder: cloudFolder }),

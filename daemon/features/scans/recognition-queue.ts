@@ -1,22 +1,22 @@
 // Has the waiting scans made searchable, one at a time and behind printing. The scans' records are the queue, so
 // it outlasts a restart. Whatever goes wrong, a scan stays as it came and is delivered so.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { ScanId, UserId } from "../../domain/ids.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { ScanId, UserId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
 import {
   maxRecognizedBytes,
   maxRecognizedPages,
   type RecognitionFailure,
-} from "../../domain/jobs/scan-recognition.ts";
-import { minuteMs, secondMs } from "../../domain/time-units.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+} from "#domain/jobs/scans/scan-recognition.ts";
+import { minuteMs, secondMs } from "#domain/time-units.ts";
+import { estimateScanWork } from "#printing/documents/memory-needs.ts";
+import { memoryQueue } from "#runtime/memory-queue.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { NotRecognized } from "./recognition/protocol.ts";
 import type { RecognitionRequest, Recognizer } from "./recognition/recognition-process.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scanPreferencesOf } from "./scanners.ts";
-import { memoryTurns } from "../../runtime/memory-turns.ts";
-import { estimateScanWork } from "../../printing/documents/memory-needs.ts";
 
 export interface RecognitionQueueParts extends Pick<Core, "clock" | "log"> {
   readonly store: ScanStore;
@@ -132,7 +132,7 @@ export class RecognitionQueue {
     const options = { format, dropsBlankPages, turnsPages };
     const { signal } = this.#closing;
     const deadline = clock.monotonic() + maxWaitMs;
-    await memoryTurns.run(
+    await memoryQueue.run(
       { bytes: estimateScanWork(scan.bytes), urgency: "background", signal },
       (turn, letOthersPass) => {
         if (clock.monotonic() > deadline) throw new NotRecognized("busy", "other work needed the memory");

@@ -1,24 +1,24 @@
 // Routes for scanning: operators set up scanners and destinations, users fetch and send their scans, and
 // terminals start scans.
 import { z } from "zod";
-import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
-import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/jobs/scan.ts";
-import { maxAllowedDestinations } from "../../domain/jobs/scan-preferences.ts";
-import { recognitionStates } from "../../domain/jobs/scan-recognition.ts";
-import { offerView } from "../../http/schemas/offered-pages.ts";
-import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
+import { namePattern, type ScanId, type ScannerName } from "#domain/ids.ts";
+import { cutReasons, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
+import { scanDoubts } from "#domain/jobs/scans/scan-owner.ts";
+import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
+import { recognitionStates } from "#domain/jobs/scans/scan-recognition.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { offerView } from "#http/schemas/offered-pages.ts";
 import {
   done,
   email,
   groupName,
+  maxSettingsBodyBytes,
   moneyOut,
   terminalName,
   time,
   typedLogin,
   version,
-  maxSettingsBodyBytes,
-} from "../../http/schemas/shapes.ts";
-import { scanDoubts } from "../../domain/jobs/scan-owner.ts";
+} from "#http/schemas/shapes.ts";
 import { preferenceRoutes } from "./preference-routes.ts";
 
 const target = z.enum(scanTargets);

@@ -1,13 +1,13 @@
 // Books each scan and Internet fax exactly once: to its owner, or to nobody if its maker is unknown. Those that
 // the copier's own counters count are not booked here.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CopierName, JobId } from "../../domain/ids.ts";
-import { makerOf } from "../../domain/jobs/scan-owner.ts";
-import type { CopierReview } from "../../domain/printers/copier.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { CopierName, JobId } from "#domain/ids.ts";
+import { makerOf } from "#domain/jobs/scans/scan-owner.ts";
+import type { CopierReview } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { isCountedByCopier } from "./scanners.ts";
 import type { Scans } from "./scans.ts";

@@ -1,9 +1,9 @@
 // Hands a scan to its owner in the portal.
 
-import type { ScanId } from "../../domain/ids.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { rightByScanTarget } from "../../domain/jobs/scan.ts";
-import type { User } from "../../domain/people/user.ts";
+import type { ScanId } from "#domain/ids.ts";
+import { rightByScanTarget } from "#domain/jobs/scans/scan.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { ScansContext } from "./service.ts";
 
 /** Opens a user's scan for download, if they may receive scans from its scanner in the portal. */

@@ -1,15 +1,15 @@
 // Gathers what `findScanOwner` decides by. Sign-ins beside scanners and the lags of earlier scans are kept in a
 // file, because a restart is what makes scans late.
 import { readFile } from "node:fs/promises";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import type { ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { findScanOwner, type ScannerSession, type ScanVerdict } from "../../domain/jobs/scan-owner.ts";
-import { maxScanRecipients } from "../../domain/jobs/scan-preferences.ts";
-import type { Scanner } from "../../domain/jobs/scan.ts";
-import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
-import { type BackgroundFile, ignoreMissing, writeBehind } from "../../runtime/files.ts";
-import { sessionRetentionMs, type TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { ScannerName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Scanner } from "#domain/jobs/scans/scan.ts";
+import { findScanOwner, type ScannerSession, type ScanVerdict } from "#domain/jobs/scans/scan-owner.ts";
+import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
+import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import { type BackgroundFile, ignoreMissing, writeBehind } from "#runtime/files.ts";
+import { sessionRetentionMs, type TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { findSignInBox, isCopierLocked, isUserGone, listScanners, listUsersAt } from "./scanners.ts";
 import { type DatedTexts, readStatedTime } from "./stated-time.ts";
 

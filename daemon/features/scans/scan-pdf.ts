@@ -1,7 +1,8 @@
 // Streams scanned pages into one PDF as they arrive, holding at most two pages in memory.
-import { readJpegPicture } from "../../printing/documents/convert/jpeg-pdf.ts";
-import { buildPlacementMatrix, isOnItsSide } from "../../printing/documents/convert/orientation.ts";
-import { type PicturePage, writePicturesPdf } from "../../printing/documents/convert/pictures-pdf.ts";
+
+import { buildPlacementMatrix, isOnItsSide } from "#printing/documents/convert/orientation.ts";
+import { readJpegPicture } from "#printing/documents/convert/pictures/jpeg-pdf.ts";
+import { type PicturePage, writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
 import { ScanCutOff } from "./incomplete-scans.ts";
 
 /** Points in an inch. */

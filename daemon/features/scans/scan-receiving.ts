@@ -1,8 +1,8 @@
 // Writes an incoming document to the scan store, detecting its format from the first bytes and its
 // completeness from the last.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { sniffFormat } from "../../printing/documents/format-detection.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
 import type { ArrivingScan } from "./scan-store.ts";
 
 export interface ReceivedScan {

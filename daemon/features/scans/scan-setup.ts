@@ -1,22 +1,22 @@
 // Changes the settings of scanning: the network folder and the scanners.
 
-import { hashChosenPassword } from "../../runtime/chosen-password.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ScannerName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { refuseWithoutSecret } from "#domain/access/secret-destination.ts";
+import { defined } from "#domain/defined.ts";
+import type { ScannerName } from "#domain/ids.ts";
 import {
   isHomePath,
   listFolderServers,
   normalizeFolderPath,
   type Scanner,
   type Scanning,
-} from "../../domain/jobs/scan.ts";
-import type { Call } from "../../http/handler.ts";
+} from "#domain/jobs/scans/scan.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import { parseCloudServers, parseRecipients } from "./destinations/typed-destinations.ts";
 import type { routes } from "./routes.ts";
-import { parseCloudServers, parseRecipients } from "./typed-destinations.ts";
-import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 
 type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
 type ScannerSettings = Call<(typeof routes)["PUT /api/v1/scanning/scanners/{scanner}"]>["body"];
@@ -115,7 +115,7 @@ function mergeFolderSettings(
   if (typed === "") return undefined;
   const path = normalizeFolderPath(typed);
   const secret =
-    password === undefined ? before?.secret : password === "" ? undefined : secrets.seal(password);
+    password === undefined ? before?.secret : password === "" ? undefined : secrets.encrypt(password);
   return {
     path,
     user: user ?? before?.user ?? "",

@@ -3,24 +3,24 @@
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { type FileHandle, open, readdir, readFile, statfs } from "node:fs/promises";
 import { join, parse } from "node:path";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { JobId, ScanId, ScannerName } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { CutReason, ScanProblem, ScanTarget } from "../../domain/jobs/scan.ts";
-import type { RecognitionState, TextLayerFacts } from "../../domain/jobs/scan-recognition.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { destroyFile } from "../../printing/spool/disk.ts";
-import { deriveSpoolKeys, type SpoolKeys, sealRecord, unseal } from "../../printing/spool/format.ts";
-import { readDocument } from "../../printing/spool/reader.ts";
-import { SpoolFileSealer } from "../../printing/spool/spool-encryption.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { createSerialQueue } from "../../runtime/serial-queue.ts";
-import type { ScanVerdict } from "../../domain/jobs/scan-owner.ts";
-import type { MailSplit } from "../../runtime/mail/received/split-mails.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, ScanId, ScannerName } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { CutReason, ScanProblem, ScanTarget } from "#domain/jobs/scans/scan.ts";
+import type { ScanVerdict } from "#domain/jobs/scans/scan-owner.ts";
+import type { RecognitionState, TextLayerFacts } from "#domain/jobs/scans/scan-recognition.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { destroyFile } from "#printing/spool/disk.ts";
+import { decrypt, deriveSpoolKeys, encryptRecord, type SpoolKeys } from "#printing/spool/format.ts";
+import { readDocument } from "#printing/spool/reader.ts";
+import { SpoolFileEncryptor } from "#printing/spool/spool-encryption.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
+import type { MailSplit } from "#runtime/mail/received/split-mails.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { ScanClues } from "./scan-evidence.ts";
 
 export interface Scan extends Omit<ScanVerdict, "copyFor"> {
@@ -242,7 +242,7 @@ export class ScanStore {
 
   async #createDocument(id: ScanId, suffix: string): Promise<DocumentWriter> {
     const path = this.#path(id, suffix);
-    const sealing = new SpoolFileSealer(this.#keys, this.#parts.random).begin({
+    const encryption = new SpoolFileEncryptor(this.#keys, this.#parts.random).begin({
       id: asJob(id),
       person: "0".repeat(16),
       job: "{}",
@@ -250,7 +250,7 @@ export class ScanStore {
     const file = await open(path, "wx", 0o600);
     let bytes = 0;
     const flush = async (): Promise<void> => {
-      for (const piece of sealing.take()) await writeWhole(file, piece);
+      for (const piece of encryption.take()) await writeWhole(file, piece);
     };
     const releaseBytes = (): void => {
       this.#arriving -= bytes;
@@ -260,14 +260,14 @@ export class ScanStore {
       write: async (piece) => {
         const refusal = await this.refuses(bytes + piece.length, piece.length);
         if (refusal) return refusal;
-        sealing.add(piece);
+        encryption.add(piece);
         bytes += piece.length;
         this.#arriving += piece.length;
-        if (sealing.waitingBytes >= writeBufferBytes) await flush();
+        if (encryption.waitingBytes >= writeBufferBytes) await flush();
         return undefined;
       },
       end: async (format) => {
-        const document = sealing.end(format);
+        const document = encryption.end(format);
         await flush();
         await file.sync();
         await file.close();
@@ -379,7 +379,7 @@ export class ScanStore {
     const nonce = this.#parts.random.bytes(nonceBytes);
     await replaceFile(
       this.#path(scan.id, recordSuffix),
-      Buffer.concat([nonce, sealRecord(this.#recordKey, nonce, Buffer.from(JSON.stringify(scan)))]),
+      Buffer.concat([nonce, encryptRecord(this.#recordKey, nonce, Buffer.from(JSON.stringify(scan)))]),
     );
     this.#scans.set(scan.id, scan);
   }
@@ -398,7 +398,7 @@ export class ScanStore {
     const unopened = new Set<string>();
     for (const name of names.filter((each) => each.endsWith(recordSuffix))) {
       const text = await readFile(join(directory, name));
-      const plain = unseal(this.#recordKey, text.subarray(0, nonceBytes), text.subarray(nonceBytes));
+      const plain = decrypt(this.#recordKey, text.subarray(0, nonceBytes), text.subarray(nonceBytes));
       const scan = plain && (JSON.parse(plain.toString()) as Scan);
       if (scan && `${scan.id}${recordSuffix}` === name) this.#scans.set(scan.id, scan);
       else {

@@ -1,19 +1,19 @@
 // Recognises a received mail that is a scan rather than a document to print. A mail is a scan if it comes
 // from a scanner's network address, or from a scanner's mail address and the sender is verified.
 
-import { maxScanRecipients } from "../../domain/jobs/scan-preferences.ts";
-import type { Scanner } from "../../domain/jobs/scan.ts";
-import type { SenderProof } from "../../runtime/mail/received/dmarc-check.ts";
+import type { Scanner } from "#domain/jobs/scans/scan.ts";
+import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
+import type { SenderProof } from "#runtime/mail/received/dmarc-check.ts";
 import {
   type MailOrigin,
   parseReceivedMail,
   type ReceivedMail,
-} from "../../runtime/mail/received/received-mail.ts";
-import type { MailOutcome, ScannerGateway } from "../../runtime/mail/received/smtp-listener.ts";
-import type { ScansContext } from "./service.ts";
+} from "#runtime/mail/received/received-mail.ts";
+import type { MailOutcome, ScannerGateway } from "#runtime/mail/received/smtp-listener.ts";
 import { acceptFax, findFaxFile } from "./internet-faxes.ts";
 import type { ScanClues } from "./scan-evidence.ts";
 import { findSignInBox, listScanners, listUsersAt } from "./scanners.ts";
+import type { ScansContext } from "./service.ts";
 
 /**
  * Finds the scanner that sent a mail. If the sender's mail address is a scanner's, `proof` is called to

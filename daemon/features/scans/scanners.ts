@@ -1,17 +1,17 @@
 // Lookups for configured scanners, combined with the settings of the copier that has the same name.
-import type { Accounting } from "../../accounting.ts";
-import { type GroupedPrinter, judgeRight } from "../../domain/limits/access-right.ts";
-import { type Copier, controlOf } from "../../domain/printers/copier.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, PrinterName, UserId } from "../../domain/ids.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, PrinterName, UserId } from "#domain/ids.ts";
 import {
   chooseDefaultScanTarget,
   listScanTargets,
   type Scanner,
   type ScanTarget,
-} from "../../domain/jobs/scan.ts";
-import { defaultScanPreferences, type ScanPreferences } from "../../domain/jobs/scan-preferences.ts";
-import { counterSupportOf } from "../copiers/index.ts";
+} from "#domain/jobs/scans/scan.ts";
+import { defaultScanPreferences, type ScanPreferences } from "#domain/jobs/scans/scan-preferences.ts";
+import { type GroupedPrinter, judgeRight } from "#domain/limits/access-right.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { counterSupportOf } from "#features/copiers/index.ts";
 
 type State = Pick<Accounting, "query">;
 

@@ -1,24 +1,24 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { DocumentFacts, DocumentFormat } from "../../domain/jobs/document.ts";
-import type { ScanId, ScannerName, UserId } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type CutReason, rightByScanTarget, type ScanTarget } from "../../domain/jobs/scan.ts";
-import { isRecipientAllowed, maxScanRecipients } from "../../domain/jobs/scan-preferences.ts";
-import { dayMs, minuteMs } from "../../domain/time-units.ts";
-import type { HoldTimes } from "../../printing/jobs/held-time-counter.ts";
-import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { ScanId, ScannerName, UserId } from "#domain/ids.ts";
+import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
+import { type CutReason, rightByScanTarget, type ScanTarget } from "#domain/jobs/scans/scan.ts";
+import type { ScanVerdict } from "#domain/jobs/scans/scan-owner.ts";
+import { isRecipientAllowed, maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import type { HoldTimes } from "#printing/jobs/held-time-counter.ts";
+import { toSafeFileName } from "#runtime/outgoing/smb-client.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { ScanDeliveries, type ScanDeliveriesParts } from "./destinations/scan-deliveries.ts";
 import { RecognitionQueue, type RecognitionQueueParts } from "./recognition-queue.ts";
-import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
+import type { ScanClues, ScanEvidenceLog } from "./scan-evidence.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { allowedScanTargets, defaultScanTarget, isUserGone } from "./scanners.ts";
-import type { ScanVerdict } from "../../domain/jobs/scan-owner.ts";
-import type { ScanClues, ScanEvidenceLog } from "./scan-evidence.ts";
 
 export interface ScansParts
   extends Omit<ScanDeliveriesParts, "accounting">,

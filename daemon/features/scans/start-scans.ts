@@ -1,37 +1,37 @@
 // Starts the services that receive, store and deliver scans.
-import type { Core } from "../../core.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
+
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
-
-import type { TerminalName, UserId } from "../../domain/ids.ts";
-import type { Scanner } from "../../domain/jobs/scan.ts";
-import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
-import { openTrust } from "../../printing/printers/drivers/certificate-pinning.ts";
-import type { Printing } from "../../printing/start.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { Shutdown } from "../../runtime/shutdown.ts";
-import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
-import { say } from "../../words/index.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import { type Copiers, ScanNotices } from "../copiers/index.ts";
-import { CloudFolders } from "./cloud-folders.ts";
-import { startFtpListener } from "./ftp-listener.ts";
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Core } from "#core.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { Scanner } from "#domain/jobs/scans/scan.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { type Copiers, ScanNotices } from "#features/copiers/index.ts";
+import { HoldTimes, type HoldTimesDeps } from "#printing/jobs/held-time-counter.ts";
+import { openTrust } from "#printing/printers/drivers/ipp/certificate-pinning.ts";
+import type { Printing } from "#printing/start.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import type { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { say } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
+import { CloudFolders } from "./destinations/cloud-folders.ts";
+import { type EsclParts, EsclScanner } from "./escl/escl-client.ts";
+import { startFtpListener } from "./ftp/ftp-listener.ts";
+import { MailedScans } from "./mailed-scans.ts";
 import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
 import { findRecognizer, joinScanFiles } from "./recognition/recognition-process.ts";
 import { ScanBookings } from "./scan-charging.ts";
+import { ScanEvidenceLog } from "./scan-evidence.ts";
 import { type Scan, ScanStore } from "./scan-store.ts";
 import { listScanners } from "./scanners.ts";
 import { Scans } from "./scans.ts";
 import { TerminalScans } from "./terminal-scans.ts";
-import { MailedScans } from "./mailed-scans.ts";
-import { ScanEvidenceLog } from "./scan-evidence.ts";
-import { type EsclParts, EsclScanner } from "./escl-client.ts";
 
 export interface ScansStart
   extends Pick<
@@ -47,7 +47,7 @@ export interface ScansStart
     | "random"
     | "log"
   > {
-  readonly secrets: Pick<Secrets, "boxKey" | "unseal" | "verifySecret">;
+  readonly secrets: Pick<Secrets, "boxKey" | "decrypt" | "verifySecret">;
   readonly mailer: Pick<Mailer, "isSetUp" | "sendUnstored">;
   readonly printing: Pick<Printing, "inspect" | "guard" | "spool" | "releases">;
   readonly visits: TerminalSessionLog;
@@ -159,7 +159,7 @@ async function startFtpIfConfigured(parts: ScansStart, scans: Scans, log: Log): 
     passivePorts: first === 0 ? [0, 0] : [first, first + dataPortCount - 1],
     isKnown: async (address) => (await findScanner(parts, address)) !== undefined,
     signIn: async (name, password, address) => {
-      // Only scanners can connect. Wrong tries count against the one that sent them, whichever it names.
+      // Only scanners can connect. Failed attempts count against the one that sent them, whichever it names.
       const sender = await findScanner(parts, address);
       if (!sender) return undefined;
       const description = { way: "copier", proof: "password", address, place: sender.name } as const;

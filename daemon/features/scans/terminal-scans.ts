@@ -2,15 +2,15 @@
 // terminal's screen. A finished scan waits while its owner is shown its page count, size and price, and
 // chooses to send or discard it. If the owner leaves without choosing, the scan is sent.
 import type { BlockList } from "node:net";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { CutReason, Scanner, ScanTarget } from "../../domain/jobs/scan.ts";
-import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
-import type { ScanNotices } from "../copiers/index.ts";
-import { EsclScanner } from "./escl-client.ts";
-import type { ScanOptions } from "./escl-messages.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { ScanId, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
+import type { CutReason, Scanner, ScanTarget } from "#domain/jobs/scans/scan.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { ScanNotices } from "#features/copiers/index.ts";
+import type { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { EsclScanner } from "./escl/escl-client.ts";
+import type { ScanOptions } from "./escl/escl-messages.ts";
 import { ScanCutOff } from "./incomplete-scans.ts";
 import { streamScanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";

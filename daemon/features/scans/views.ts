@@ -1,12 +1,13 @@
 // Scans and their settings as the API shows them.
-import { hiddenTitle } from "../../domain/jobs/hidden-title.ts";
-import { listScanners } from "./scanners.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Scanner, Scanning } from "../../domain/jobs/scan.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { ScanId, UserId } from "#domain/ids.ts";
+import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
+import type { Scanner, Scanning } from "#domain/jobs/scans/scan.ts";
 import type { ScannerView, ScanningView, ScanView } from "./routes.ts";
 import type { Scan } from "./scan-store.ts";
+import { listScanners } from "./scanners.ts";
 import type { ScansContext } from "./service.ts";
-import type { ScanId, UserId } from "../../domain/ids.ts";
 
 /** Lists the scans of the users whom the caller may see, and the unclaimed ones of the scanners that they see. */
 export function listVisibleScans(

@@ -1,6 +1,6 @@
 // French texts for scanning: in the portal, at the terminal, and its setup in the console.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { scans as english } from "./words.en.ts";
 
 export const scans: Translation<typeof english> = {

@@ -1,10 +1,10 @@
 // Shows the place's calendar, and prepares a change of it.
-import type { Core } from "../../core.ts";
-import type { CalendarChange, CalendarRequest } from "../../domain/boxes/place-calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UnitKind } from "../../domain/people/organisational-unit.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
+import type { Core } from "#core.ts";
+import type { CalendarChange, CalendarRequest } from "#domain/boxes/place-calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
 import type { CalendarView } from "./routes/calendar.ts";
 
 export function buildCalendarView({ accounting }: Core): CalendarView {

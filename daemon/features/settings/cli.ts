@@ -1,16 +1,17 @@
 // The `establishment` command: shows or sets the establishment's name, logo and description.
-import { command, flag, type Say, text, usageError, choice } from "../../cli/declare.ts";
-import type { Context } from "../../cli/context.ts";
-import { readFileArgument } from "../../cli/list-files.ts";
-import { maxLogoUploadBytes } from "../../domain/boxes/establishment.ts";
-import { placeKinds, tabTopics } from "../../domain/boxes/place-kind.ts";
-import { defined } from "../../domain/defined.ts";
-import { describeKindChange } from "../../words/place-kinds.ts";
-import { say } from "../../words/say.ts";
+
+import type { Context } from "#cli/context.ts";
+import { choice, command, flag, type Say, text, usageError } from "#cli/declare.ts";
+import { readFileArgument } from "#cli/list-files.ts";
+import { maxLogoUploadBytes } from "#domain/boxes/establishment.ts";
+import { placeKinds, tabTopics } from "#domain/boxes/place-kind.ts";
+import { officePapers } from "#domain/boxes/region.ts";
+import { defined } from "#domain/defined.ts";
+import { allLanguages } from "#words/index.ts";
+import { describeKindChange } from "#words/place-kinds.ts";
+import { say } from "#words/say.ts";
 import { calendarOptions, listCalendarLines } from "./cli/calendar.ts";
 import type { EstablishmentView } from "./routes/establishment.ts";
-import { allLanguages } from "../../words/index.ts";
-import { officePapers } from "../../domain/boxes/region.ts";
 
 export { settingsCommand } from "./cli/settings.ts";
 

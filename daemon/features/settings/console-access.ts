@@ -1,9 +1,9 @@
 // Refuses the changes after which their author's network would no longer allow the console.
-import type { Core } from "../../core.ts";
-import { parseAddressRange } from "../../domain/access/address-range.ts";
-import { checkKeepsConsole, checkNetworks, type PlaceNetworks } from "../../domain/access/place-networks.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
+import type { Core } from "#core.ts";
+import { parseAddressRange } from "#domain/access/address-range.ts";
+import { checkKeepsConsole, checkNetworks, type PlaceNetworks } from "#domain/access/place-networks.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 
 /** A mistyped range is named first, since it may be why the author's address is missing. */
 export const checkNewNetworks = (

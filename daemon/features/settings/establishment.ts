@@ -1,17 +1,17 @@
 // Shows and changes the establishment, together with the settings that follow from its description.
-import type { Actor } from "../../domain/access/actor.ts";
-import { kindOf, vocabularyOf, changesUsage } from "../../domain/boxes/establishment.ts";
-import { isWalkIn, placePresets } from "../../domain/boxes/place-kind.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { changeSettings } from "../../http/change-settings.ts";
-import { type Language, toFullLanguage } from "../../words/index.ts";
-import { listOfferedLanguages } from "../../words/offered-languages.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { changesUsage, kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
+import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { changeSettings } from "#http/change-settings.ts";
+import { loginNetworksFrom, placeUsageFrom } from "#state/feature-levels.ts";
+import { type Language, toFullLanguage } from "#words/index.ts";
+import { listOfferedLanguages } from "#words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
 import { buildLogo } from "./logo.ts";
 import type { EstablishmentChange, EstablishmentView } from "./routes/establishment.ts";
 import type { SettingsContext } from "./service.ts";
-import { loginNetworksFrom, placeUsageFrom } from "../../state/feature-levels.ts";
 
 export function buildEstablishmentView(context: SettingsContext): EstablishmentView {
   const place = context.accounting.query({ name: "establishment" }) ?? { version: 0 };

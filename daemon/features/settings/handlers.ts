@@ -1,9 +1,9 @@
 // The API handlers of the settings feature.
-import { findNamedBox } from "../../domain/boxes/box-names.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { changeSettings, isSensitiveSetting } from "../../http/change-settings.ts";
-import type { Handlers } from "../../http/handler.ts";
+import { findNamedBox } from "#domain/boxes/box-names.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { changeSettings, isSensitiveSetting } from "#http/change-settings.ts";
+import type { Handlers } from "#http/handler.ts";
 import { checkNewNetworks, checkNewProxies } from "./console-access.ts";
 import { buildEstablishmentView, changeEstablishment } from "./establishment.ts";
 import type { routes } from "./routes.ts";
@@ -56,7 +56,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   },
 
   "PATCH /api/v1/settings": {
-    needsFreshProof: (_, { body }) => Object.keys(body.values).some(isSensitiveSetting),
+    needsReauthentication: (_, { body }) => Object.keys(body.values).some(isSensitiveSetting),
     handle: async (context, { body: { box, ...change }, by, language, browser }) => {
       const meant = findMeantBox(context, box);
       if (isRefusal(meant)) return meant;
@@ -68,7 +68,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   },
 
   "POST /api/v1/settings/choice": {
-    needsFreshProof: (_, { body }) => isSensitiveSetting(body.setting),
+    needsReauthentication: (_, { body }) => isSensitiveSetting(body.setting),
     handle: async (context, { body: { setting, box }, by, language }) => {
       const { sharedSettings, accounting } = context;
       const meant = sharedSettings.isOn ? findMeantBox(context, box) : refuse("upgrade-under-way");

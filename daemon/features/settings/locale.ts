@@ -1,8 +1,8 @@
 // Changes the language, currency and time zone of the site.
-import type { Config } from "../../../config/index.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { BoxSettings, SettingsChange } from "../../settings/layered-settings.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Config } from "#config/index.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { BoxSettings, SettingsChange } from "#settings/layered-settings.ts";
 
 interface LocaleParts {
   readonly config: Pick<Config, "language" | "currency" | "timeZone">;

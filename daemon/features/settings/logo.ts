@@ -1,10 +1,10 @@
 // Turns an uploaded PNG into the logo that the cluster stores. The box keeps only the pixels and encodes them
 // anew, so nothing else of the uploaded file reaches a browser, a mail or a PDF.
 import { createHash } from "node:crypto";
-import { fitLogo, type Logo, maxLogoBytes } from "../../domain/boxes/establishment.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type Pixels, readPng } from "../../printing/documents/convert/read-png.ts";
-import { encodePng } from "../../printing/documents/inspect/png.ts";
+import { fitLogo, type Logo, maxLogoBytes } from "#domain/boxes/establishment.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { type Pixels, readPng } from "#printing/documents/convert/pictures/read-png.ts";
+import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
 
 /** The picture is decoded on the main thread, which a larger one would block for too long. */
 const maxUploadedPixels = 2_000 * 2_000;

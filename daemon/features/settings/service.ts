@@ -1,5 +1,5 @@
 // What the handlers of the settings need in addition to `Core`.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import type { LocaleService } from "./locale.ts";
 
 export interface SettingsService {

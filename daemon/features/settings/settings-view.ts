@@ -1,18 +1,18 @@
 // Settings as the API shows them.
-import { commonSettings } from "../../../config/index.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import { describeSetting, isObserver } from "../../http/change-settings.ts";
-import { byNameOf } from "../../http/person-names.ts";
-import type { SettingState } from "../../settings/layered-settings.ts";
-import { findNoticeValue } from "../../settings/recorded-settings.ts";
-import { type FoundSetting, isDecidedBySite, siteSettings } from "../../settings/settings-in-state.ts";
-import { formatStored } from "../../settings/shared-changes.ts";
-import { type Language, say } from "../../words/index.ts";
-import { settingOptionText, settingValueText } from "../../words/settings.ts";
+import { commonSettings } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { describeSetting, isObserver } from "#http/change-settings.ts";
+import { byNameOf } from "#http/person-names.ts";
+import { maskUrlCredentials } from "#runtime/logs/log.ts";
+import type { SettingState } from "#settings/layered-settings.ts";
+import { findNoticeValue } from "#settings/recorded-settings.ts";
+import { type FoundSetting, isDecidedBySite, siteSettings } from "#settings/settings-in-state.ts";
+import { formatStored } from "#settings/shared-changes.ts";
+import { type Language, say } from "#words/index.ts";
+import { settingOptionText, settingValueText } from "#words/settings.ts";
 import type { SettingsView, SettingView } from "./routes/settings.ts";
-import { maskUrlCredentials } from "../../runtime/log.ts";
 
 export async function buildSettingsView(
   core: Core,

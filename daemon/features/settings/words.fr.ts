@@ -1,11 +1,11 @@
 // Tous les textes français des réglages.
 import { calendar } from "./words/calendar.fr.ts";
 import { establishment } from "./words/establishment.fr.ts";
+import { placeKinds } from "./words/place-kinds.fr.ts";
 import { settingPlaces } from "./words/setting-places.fr.ts";
 import { settingsPage } from "./words/settings-page.fr.ts";
-import { placeKinds } from "./words/place-kinds.fr.ts";
-import { vocabularies } from "./words/vocabularies.fr.ts";
 import { sharing } from "./words/sharing.fr.ts";
+import { vocabularies } from "./words/vocabularies.fr.ts";
 
 export const words = {
   ...calendar,

@@ -1,9 +1,9 @@
 // Commands `sign-in` (external sign-in services), `sign-out`, `lock`, `recovery-code` and `second-factor`.
 import { readFile } from "node:fs/promises";
-import { choice, command, flag, noun, text } from "../../cli/declare.ts";
-import { promptLine, splitWords } from "../../cli/input.ts";
-import { isUserLock, lockKinds } from "../../domain/access/sign-in-lockout.ts";
-import { defined } from "../../domain/defined.ts";
+import { choice, command, flag, noun, text } from "#cli/declare.ts";
+import { promptLine, splitWords } from "#cli/input.ts";
+import { isUserLock, lockKinds } from "#domain/access/sign-in-lockout.ts";
+import { defined } from "#domain/defined.ts";
 import { libraryCommand } from "./cli/library.ts";
 
 const signInServiceCommands = noun("sign-in", [

@@ -1,27 +1,28 @@
 // Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong. Wrong
 // tries that name a user count against that user, and those that name nobody against the reader and the box.
-import { isPanelPlace } from "../../domain/printers/copier-panel.ts";
-import { normalizeLogin } from "../../domain/people/login.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { requiredCodeDigits } from "../../domain/access/sign-in-code-length.ts";
-import { countOf, type TryCount } from "../../domain/access/sign-in-lockout.ts";
-import { isUserActive, type User } from "../../domain/people/user.ts";
-import { addressGroupOf } from "../../runtime/address-group.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+
 import {
   type AttemptParts,
   countOfUnknown,
   markOf,
   SignInAttempts,
   type TryDescription,
-} from "../../access/sign-in-rate-limit.ts";
+} from "#access/sign-in-rate-limit.ts";
+import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import { countOf, type TryCount } from "#domain/access/sign-in-lockout.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { joinDigitGroups } from "#domain/people/patron.ts";
+import { hasValidSlip } from "#domain/people/slip.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { isPanelPlace } from "#domain/printers/copier-panel.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
 import type { PatronPins } from "./library/patron-pins.ts";
-import { PasswordTurns, type TurnSource } from "./password-turns.ts";
+import { PasswordQueue, type QueueSource } from "./password-queue.ts";
 import { isFirstPassword, isLinkOf, userOfLink } from "./slip-secrets.ts";
-import { hasValidSlip } from "../../domain/people/slip.ts";
-import { joinDigitGroups } from "../../domain/people/patron.ts";
 
 export interface SignIn {
   /**
@@ -61,12 +62,12 @@ const maxSecretLength = 1024;
 /** A wrong secret after a card is answered no sooner, which hides the time that a user's directory takes. */
 export const wrongCardSecretMs = 1_500;
 
-const addressSource = (address: string): TurnSource => ({
+const addressSource = (address: string): QueueSource => ({
   name: `address ${addressGroupOf(address)}`,
   maxWaiting: 256,
 });
-const knownBrowsersSource = ({ id }: User): TurnSource => ({ name: `user ${id}`, maxWaiting: 32 });
-const terminalSource = (terminal: string): TurnSource => ({ name: `terminal ${terminal}`, maxWaiting: 4 });
+const knownBrowsersSource = ({ id }: User): QueueSource => ({ name: `user ${id}`, maxWaiting: 32 });
+const terminalSource = (terminal: string): QueueSource => ({ name: `terminal ${terminal}`, maxWaiting: 4 });
 
 const wayOf = (place: string): "copier" | "terminal" => (isPanelPlace(place) ? "copier" : "terminal");
 
@@ -78,12 +79,12 @@ export const createSignIn = (parts: SignInParts): SignIn => new CredentialCheck(
 class CredentialCheck implements SignIn {
   readonly #parts: SignInParts;
   readonly #tries: SignInAttempts;
-  readonly #turns: PasswordTurns;
+  readonly #turns: PasswordQueue;
 
   constructor(parts: SignInParts) {
     this.#parts = parts;
     this.#tries = new SignInAttempts(parts);
-    this.#turns = new PasswordTurns(parts.clock);
+    this.#turns = new PasswordQueue(parts.clock);
   }
 
   async byPassword(login: string, password: string, origin: TryOrigin): Promise<User | Refusal> {
@@ -259,7 +260,7 @@ class CredentialCheck implements SignIn {
 
   /** A try that finds its count locked is refused at once, and so takes no place in its source's line. */
   async #tryInTurn(
-    source: TurnSource,
+    source: QueueSource,
     count: TryCount,
     description: TryDescription,
     check: () => Promise<User | Refusal | undefined>,

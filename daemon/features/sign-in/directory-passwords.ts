@@ -2,12 +2,12 @@
 // is cached for use while the directory is down. The cache stays on this box: it is never in the replicated
 // store or a backup. Passwords of users with a role are never cached. The PINs of a library's patrons are
 // cached here too.
-import type { Core } from "../../core.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isFault } from "#runtime/faults.ts";
 import { RememberedPasswords } from "./remembered-passwords.ts";
 
 /** The refusals for the states of an account that a directory names. */

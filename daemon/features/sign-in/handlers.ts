@@ -1,30 +1,30 @@
 // The API handlers of the sign-in feature.
-import type { IdentityProvider } from "../../domain/access/identity-provider.ts";
-import { defined } from "../../domain/defined.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { publicOrigin } from "../network/index.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { publicOrigin } from "#features/network/index.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
 import { reauthenticate, reauthenticateAtService } from "./identity-proof.ts";
 import { signInPageOrigin } from "./known-browsers.ts";
 import { unlockPlace, unlockUser } from "./lock-lifting.ts";
 import { addPasskey, beginAdding, beginProof, listPasskeys, proveByPasskey } from "./passkeys/ceremonies.ts";
+import { describeAdvice } from "./providers/advice.ts";
 import { serviceProviderUrls } from "./providers/single-sign-on.ts";
 import { acceptStickCode, makeRecoveryCode } from "./recovery-codes.ts";
-import type { routes } from "./routes.ts";
 import type { SignInServiceView } from "./routes/sign-in-services.ts";
+import type { routes } from "./routes.ts";
 import {
   describeSecondFactor,
   removeLostSecondFactor,
   removeOwnSecondFactor,
   replaceSecondFactor,
 } from "./second-factor-setup.ts";
-import { enterFromService } from "./service-entry.ts";
 import type { SignInContext } from "./service.ts";
+import { enterFromService } from "./service-entry.ts";
 import { buildSessionView, openSession } from "./sessions.ts";
 import { listOfferedProviders, refreshProvider, removeProvider, setProvider } from "./sign-in-services.ts";
-import { describeAdvice } from "./providers/advice.ts";
 
 /**
  * Says whether the user has no authenticator app yet. Such a user has no code with which to prove their identity,
@@ -39,12 +39,12 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   "GET /api/v1/me/second-factor": (context, { me }) => describeSecondFactor(context, me),
 
   "POST /api/v1/me/second-factor": {
-    needsFreshProof: hasNoApp,
+    needsReauthentication: hasNoApp,
     handle: async (context, { me }) => context.secondFactors.draw(me, context.config.box.name),
   },
 
   "PUT /api/v1/me/second-factor": {
-    needsFreshProof: hasNoApp,
+    needsReauthentication: hasNoApp,
     handle: async (context, { me, session, body, by, browser: { address } }) => {
       const recovery = await replaceSecondFactor(context, me, body, { by, session: session.id, address });
       return isRefusal(recovery) ? recovery : { recovery: [...recovery] };
@@ -95,7 +95,7 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
     return user ? openSession(context, user, browser, { password: body.password }) : refuse("account-closed");
   },
 
-  // Lists and lifts the locks that wrong tries have caused.
+  // Lists and lifts the locks that failed attempts have caused.
 
   "GET /api/v1/locks": ({ accounting }) => ({
     locks: accounting

@@ -1,10 +1,10 @@
 // Lets a signed-in user prove their identity again, before a sensitive action.
 
-import { providerSignInTimeoutMs } from "../../domain/access/identity-provider.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { BrowserSession } from "../../domain/access/session-lifetime.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
+import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { SignInContext } from "./service.ts";
 
 const factorCodePattern = /^[\d ]{6,7}$/;

@@ -1,7 +1,7 @@
 // Sign-in: passwords, second factors, sign-in services and sessions of browsers.
 
-import type { Engine } from "../../boxes/engine.ts";
-import type { StartupCore } from "../../core.ts";
+import type { Engine } from "#boxes/engine.ts";
+import type { StartupCore } from "#core.ts";
 import { createSignIn, type SignIn } from "./credential-check.ts";
 import { DirectoryPasswords } from "./directory-passwords.ts";
 import { LibrarySystem } from "./library/library-system.ts";
@@ -21,8 +21,8 @@ export type { PasswordDirectories, PasswordVerdict } from "./directory-passwords
 export { handlers } from "./handlers.ts";
 export { rememberSignedInBrowser } from "./known-browsers.ts";
 export type { LibraryProblem, LibraryTrial, TrialCard } from "./library/library-system.ts";
-export { isSafeAddress } from "./providers/protocol.ts";
 export { describeAdvice } from "./providers/advice.ts";
+export { isSafeAddress } from "./providers/protocol.ts";
 export { listProviderAddresses } from "./providers/provider-addresses.ts";
 export { tryProvider } from "./providers/provider-trial.ts";
 export { makeRecoveryCode } from "./recovery-codes.ts";

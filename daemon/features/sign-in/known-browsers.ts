@@ -1,9 +1,9 @@
 // Recognises a browser in which a user has signed in before, by a cookie with a keyed hash for each of its last
-// users. The cookie opens nothing. It only decides which count a wrong try goes to.
+// users. The cookie opens nothing. It only decides which count a failed attempt goes to.
 import { timingSafeEqual } from "node:crypto";
-import type { User } from "../../domain/people/user.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 
 /** Five tokens of 120 bits fit the longest cookie that the box reads. */
 const maxUsersPerBrowser = 5;

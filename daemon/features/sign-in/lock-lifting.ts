@@ -1,11 +1,11 @@
 // Lifts locks at an administrator's request, and logs who did.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { LockKind } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { SecurityEvent } from "../../runtime/security-events.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { LockKind } from "#domain/access/sign-in-lockout.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { SecurityEvent } from "#runtime/logs/security-events.ts";
+import type { Outcome } from "#state/commands.ts";
 
 interface Requester {
   readonly by: Actor;

@@ -1,7 +1,7 @@
 // Remembers which browser sessions have recently re-authenticated. This is per box and in memory, so users
 // re-authenticate after a restart.
-import type { BrowserSession } from "../../domain/access/session-lifetime.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /** How long a re-authentication lasts, so that a cashier taking several large payments is asked only once. */
 export const reauthenticationValidMs = 15 * 60_000;

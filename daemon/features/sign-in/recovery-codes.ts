@@ -1,18 +1,18 @@
 // Makes the administrator's recovery code, and lets whoever has it choose a new password.
 
-import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import { hashRecoveryCode } from "../../access/site-proof.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { findRecoveryCode, minStickCodeLength, normalizeCode } from "../../domain/access/recovery-code.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { isAdministrator, type User } from "../../domain/people/user.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { addressGroupOf } from "../../runtime/address-group.ts";
-import { hashChosenPassword } from "../../runtime/chosen-password.ts";
-import { drawReadableCode } from "../../runtime/random.ts";
-import type { Outcome } from "../../state/commands.ts";
+import { type AttemptParts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import { hashRecoveryCode } from "#access/site-proof.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { findRecoveryCode, minStickCodeLength, normalizeCode } from "#domain/access/recovery-code.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isAdministrator, type User } from "#domain/people/user.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import { addressGroupOf } from "#runtime/network/address-group.ts";
+import { drawReadableCode } from "#runtime/random.ts";
+import type { Outcome } from "#state/commands.ts";
 
 export interface RecoveryRequest {
   readonly code: string;

@@ -2,8 +2,8 @@
 // that a sign-in rewrites one small file however many people there are.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { UserId } from "../../domain/ids.ts";
-import { type BackgroundFile, writeBehind } from "../../runtime/files.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
 
 interface RememberedPassword {
   readonly hash: string;

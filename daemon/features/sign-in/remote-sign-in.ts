@@ -2,11 +2,11 @@
 // can be by password, second factor or identity provider. Other boxes do not trust a session that an observer
 // box opened alone, because an intruder on the observer box could forge one.
 
-import type { Accounting } from "../../accounting.ts";
-import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../../state/commands.ts";
+import type { Accounting } from "#accounting.ts";
+import { type CallServer, callVoters, readJson, type Voters } from "#boxes/voters/voter-calls.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
 import type { SignIn } from "./credential-check.ts";
 import type { PasskeyAnswer } from "./passkeys/webauthn.ts";
 import type { ProviderSignIn, ReceivedAnswer } from "./providers/single-sign-on.ts";
@@ -55,7 +55,7 @@ const maxTextLength = 1_024;
 const maxAnswerLength = 256 * 1_024;
 
 /**
- * Handles sign-ins that observer boxes forward to this box. Wrong tries count as they do at this box's own
+ * Handles sign-ins that observer boxes forward to this box. Failed attempts count as they do at this box's own
  * sign-in page, and never against the observer.
  */
 export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {

@@ -1,10 +1,10 @@
 // Sets up, replaces and removes a user's second factor.
-import type { Actor } from "../../domain/access/actor.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import { isSecondFactorRequired } from "../../http/cookies-and-csrf.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isSecondFactorRequired } from "#http/cookies-and-csrf.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { secondFactorRoutes } from "./routes/second-factor.ts";
 import type { SignInContext } from "./service.ts";
 import { endSessions } from "./sessions.ts";

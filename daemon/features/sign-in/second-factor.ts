@@ -1,22 +1,23 @@
 // Two-factor authentication with an authenticator app (TOTP), a passkey or a recovery code. Each answer works
 // only once, even on a box that is cut off from the cluster.
+
+import { type AttemptParts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { SecondFactor } from "#domain/access/identity-provider.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Random } from "#runtime/random.ts";
+import type { Command } from "#state/commands.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
-import { defined } from "../../domain/defined.ts";
-import type { SecondFactor } from "../../domain/access/identity-provider.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Random } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import type { Command } from "../../state/commands.ts";
 import { type PasskeyAnswer, WebAuthn } from "./passkeys/webauthn.ts";
 import { buildOtpauthUri, findTotpPeriod, fromBase32, toBase32 } from "./totp.ts";
 
 interface SecondFactorsParts extends AttemptParts {
-  readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal">;
+  readonly secrets: Pick<Secrets, "mac" | "encrypt" | "decrypt">;
   readonly random: Random;
 }
 
@@ -41,7 +42,7 @@ export const withoutProtectedRoles = (
   { isOn, isAsked }: { readonly isOn: boolean; readonly isAsked: boolean },
 ): User => (isOn || isAsked ? { ...user, roles: [] } : user);
 
-/** Sets up and checks the second factors of users, with a limit on wrong tries. */
+/** Sets up and checks the second factors of users, with a limit on failed attempts. */
 export class SecondFactors {
   readonly webAuthn: WebAuthn;
   readonly #parts: SecondFactorsParts;
@@ -121,7 +122,7 @@ export class SecondFactors {
       name: "set-second-factor",
       by,
       user: user.id,
-      secret: secrets.seal(secret),
+      secret: secrets.encrypt(secret),
       recovery,
       period,
     });
@@ -163,7 +164,7 @@ export class SecondFactors {
     typed: string,
   ): Promise<boolean> {
     const { clock, secrets } = this.#parts;
-    const secret = fromBase32((sealed && secrets.unseal(sealed)) ?? "");
+    const secret = fromBase32((sealed && secrets.decrypt(sealed)) ?? "");
     // Anybody can compute the codes of an empty secret.
     const period = secret?.length
       ? findTotpPeriod(secret, typed.replaceAll(/\s/g, ""), clock.now())

@@ -1,6 +1,6 @@
 // Opens the session of a browser that has come back from a sign-in service.
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 import { authenticationSlackMs } from "./providers/advice.ts";
 import { recordRefusedAnswer } from "./providers/refused-answers.ts";
 import type { Assertion } from "./routes/passkey-shapes.ts";

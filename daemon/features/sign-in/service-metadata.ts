@@ -1,9 +1,10 @@
 // Fills in a SAML service's settings from metadata that an administrator pastes, or names by its address.
-import { defined } from "../../domain/defined.ts";
-import type { IdentityProvider, ProviderKind } from "../../domain/access/identity-provider.ts";
-import { badInput, type Refusal, refuse } from "../../domain/refusal.ts";
-import { federationsFrom } from "../../state/feature-levels.ts";
-import { metadataDetailOf } from "../../words/metadata-problem.ts";
+
+import type { IdentityProvider, ProviderKind } from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { federationsFrom } from "#state/feature-levels.ts";
+import { metadataDetailOf } from "#words/problems/metadata-problem.ts";
 import { downloadMetadata, isMetadataAddress } from "./providers/metadata-download.ts";
 import { type MetadataFailure, parseCertificates, readSamlMetadata } from "./providers/metadata-reader.ts";
 import type { SignInContext } from "./service.ts";

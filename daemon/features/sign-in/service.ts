@@ -1,7 +1,7 @@
 // The dependencies that the sign-in handlers need in addition to `Core`.
 
-import type { Core } from "../../core.ts";
-import type { NetworkService } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import type { NetworkService } from "#features/network/index.ts";
 import type { SignIn } from "./credential-check.ts";
 import type { Library } from "./library/library-system.ts";
 import type { ProviderSignIn } from "./providers/single-sign-on.ts";

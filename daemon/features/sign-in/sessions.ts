@@ -1,20 +1,21 @@
 // Opens, ends and presents the sessions of browsers.
+
+import type { Core } from "#core.ts";
+import { opens, rolesOf, withRolesOpenedBy } from "#domain/access/credential-trust.ts";
+import { permissionsOf } from "#domain/access/role-permissions.ts";
+import { isSessionExpired, mustChoosePassword } from "#domain/access/session-lifetime.ts";
+import { defined } from "#domain/defined.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type Browser, deriveCsrfToken, needsSecondFactor } from "#http/cookies-and-csrf.ts";
+import { printerTitles } from "#http/printer-titles.ts";
+import type { SecurityProof } from "#runtime/logs/security-events.ts";
 import { rememberSignedInBrowser, signInPageOrigin } from "./known-browsers.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { permissionsOf } from "../../domain/access/role-permissions.ts";
-import { isSessionExpired, mustChoosePassword } from "../../domain/access/session-lifetime.ts";
-import type { User } from "../../domain/people/user.ts";
-import { type Browser, deriveCsrfToken, needsSecondFactor } from "../../http/cookies-and-csrf.ts";
-import { printerTitles } from "../../http/printer-titles.ts";
 import { askForSecondFactor, readSignInAnswer } from "./passkeys/sign-in-step.ts";
 import type { Assertion } from "./routes/passkey-shapes.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";
-import { opens, rolesOf, withRolesOpenedBy } from "../../domain/access/credential-trust.ts";
-import type { SecurityProof } from "../../runtime/security-events.ts";
 import { spendSlipLink } from "./slip-secrets.ts";
 
 /**

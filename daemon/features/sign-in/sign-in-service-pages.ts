@@ -1,23 +1,23 @@
 // The web routes that send a browser to an external sign-in service and receive it back. They are not part of
 // the API.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { isName, type ProviderName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { mayUseRoute } from "../../http/caller-authentication.ts";
-import { type BrowserRequest, createBrowser, identifyByCookie } from "../../http/cookies-and-csrf.ts";
-import { limitBodyTime } from "../../http/server.ts";
-import { say } from "../../words/index.ts";
-import { publicOrigin } from "../network/index.ts";
-import type { EndedSessions } from "./providers/protocol.ts";
-import { recordRefusedAnswer } from "./providers/refused-answers.ts";
+import { isName, type ProviderName } from "#domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { publicOrigin } from "#features/network/index.ts";
+import { mayUseRoute } from "#http/caller-authentication.ts";
+import { type BrowserRequest, createBrowser, identifyByCookie } from "#http/cookies-and-csrf.ts";
+import { limitBodyTime } from "#http/server.ts";
+import { say } from "#words/index.ts";
+import { chooseRequestLanguage } from "#words/offered-languages.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
 import { buildSamlMetadata } from "./providers/own-metadata.ts";
+import type { EndedSessions } from "./providers/protocol.ts";
+import { recordRefusedAnswer } from "./providers/refused-answers.ts";
 import { isUnaskedSamlAnswer } from "./providers/saml.ts";
 import { type ReceivedAnswer, serviceProviderUrls } from "./providers/single-sign-on.ts";
 import type { SignInPurpose } from "./providers/state.ts";
 import type { SignInContext } from "./service.ts";
 import { needsNewAuthentication, rememberSignOut } from "./signed-out-browsers.ts";
-import { chooseRequestLanguage } from "../../words/offered-languages.ts";
 
 /**
  * Checks whether a request carries a sign-in service's response or sign-out message. These are the only

@@ -1,20 +1,20 @@
 // Sets up and removes sign-in services.
 
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { IdentityProvider } from "../../domain/access/identity-provider.ts";
-import type { ProviderName } from "../../domain/ids.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { HandlerInput } from "../../http/route.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { publicOrigin } from "../network/index.ts";
-import { isSafeAddress } from "./providers/protocol.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { publicOrigin } from "#features/network/index.ts";
+import type { HandlerInput } from "#http/route.ts";
+import type { Outcome } from "#state/commands.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
+import { isSafeAddress } from "./providers/protocol.ts";
 import { extractSamlCertificates } from "./providers/saml-client.ts";
-import { describeByMetadata, refuseMetadata } from "./service-metadata.ts";
 import type { signInServiceRoutes } from "./routes/sign-in-services.ts";
 import type { SignInContext } from "./service.ts";
+import { describeByMetadata, refuseMetadata } from "./service-metadata.ts";
 
 /** Validates a service's settings, and returns a refusal if nobody could sign in with them. */
 function validateProvider({
@@ -78,7 +78,7 @@ export async function setProvider(
       address: candidate.address,
       ...(forOperators === undefined ? {} : { operators: forOperators ? "trusted" : "refused" }),
       ...(fenced === undefined ? {} : { fence: fenced ? "on" : "off" }),
-      ...(secret === undefined ? {} : { secret: secret && context.secrets.seal(secret) }),
+      ...(secret === undefined ? {} : { secret: secret && context.secrets.encrypt(secret) }),
     },
     ...defined({ version }),
   });

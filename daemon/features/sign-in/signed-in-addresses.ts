@@ -1,9 +1,9 @@
 // Remembers in memory whose pages have made requests to this box, and from which network address.
-import type { Core } from "../../core.ts";
-import { type BrowserSession, isSessionOfCurrentStay } from "../../domain/access/session-lifetime.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { isUserActive, type User } from "../../domain/people/user.ts";
-import { pagePresenceMs, type SignedInLookup } from "../../printing/jobs/job-sender.ts";
+import type { Core } from "#core.ts";
+import { type BrowserSession, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { pagePresenceMs, type SignedInLookup } from "#printing/jobs/job-sender.ts";
 
 /** Beyond these limits, what was seen longest ago is dropped. */
 const maxAddresses = 10_000;

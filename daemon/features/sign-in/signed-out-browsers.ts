@@ -1,9 +1,9 @@
 // Remembers in a cookie that somebody signed out in this browser. The provider's own session may have outlived
 // that, so the next sign-in at each service has to be a new authentication.
-import type { Core } from "../../core.ts";
-import type { ProviderName } from "../../domain/ids.ts";
-import { isSessionOfCurrentStay } from "../../domain/access/session-lifetime.ts";
-import type { Browser } from "../../http/cookies-and-csrf.ts";
+import type { Core } from "#core.ts";
+import { isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 
 type Parts = Pick<Core, "secrets" | "clock" | "accounting">;
 

@@ -1,13 +1,13 @@
 // Draws and checks the first password and the link of a slip. Both are random and long, so a keyed hash protects
 // them, and thousands take no time.
-import type { Accounting } from "../../accounting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { firstPasswordPrefix } from "../../domain/people/slip.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Random } from "../../runtime/random.ts";
-import { isSameSecret } from "../../runtime/same-secret.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import { firstPasswordPrefix } from "#domain/people/slip.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Random } from "#runtime/random.ts";
 
 type Keys = Pick<Secrets, "mac">;
 

@@ -1,6 +1,6 @@
 // French texts for signing in: external services, directories and the second factor.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { signIn as english } from "./words.en.ts";
 
 export const signIn: Translation<typeof english> = {

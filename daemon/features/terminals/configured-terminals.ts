@@ -1,9 +1,9 @@
 // Copies the terminals defined in the settings file into the replicated state.
-import type { Config } from "../../../config/index.ts";
-import type { Core } from "../../core.ts";
-import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal } from "../../domain/refusal.ts";
+import type { Config } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName, TerminalName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
 
 interface SetTerminalsParts extends Pick<Core, "accounting" | "box" | "log"> {
   readonly config: Pick<Config, "terminals">;

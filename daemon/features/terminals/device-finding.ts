@@ -1,8 +1,8 @@
 // Builds the `quoin doctor` finding for a device that is not ready: its code, its details and its message.
-import { isPaymentFault } from "../../../devices/index.ts";
-import type { Key } from "../../words/en.ts";
-import { fill, type Language } from "../../words/say.ts";
-import { nameDeviceInFull } from "../../words/device-names.ts";
+import { isPaymentFault } from "#devices/index.ts";
+import type { Key } from "#words/en.ts";
+import { nameDeviceInFull } from "#words/printing/device-names.ts";
+import { fill, type Language } from "#words/say.ts";
 import type { DeviceCondition } from "./terminal-access.ts";
 
 export const deviceFacts = (device: DeviceCondition, language: Language) => ({

@@ -1,17 +1,17 @@
 // Adds, changes and removes the devices of a terminal, which are entries in the settings of this box.
 
 import { z } from "zod";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { fileLayerOf } from "../../domain/boxes/stored-settings.ts";
-import { defined } from "../../domain/defined.ts";
-import { buildDeviceNames } from "../../domain/printers/device-name.ts";
-import type { BoxId, TerminalName } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "../../domain/refusal.ts";
-import { changeSettings } from "../../http/change-settings.ts";
-import type { Call } from "../../http/handler.ts";
-import { checkOwn } from "../../http/operator-scope.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, TerminalName } from "#domain/ids.ts";
+import { buildDeviceNames } from "#domain/printers/device-name.ts";
+import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import { changeSettings } from "#http/change-settings.ts";
+import type { Call } from "#http/handler.ts";
+import { checkOwn } from "#http/operator-scope.ts";
+import type { Language } from "#words/index.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import type { readerRoutes } from "./routes/readers.ts";
 import type { TerminalsContext } from "./service.ts";

@@ -2,9 +2,11 @@
 // the terminal's session. Each device's condition goes to the status page. Commands for simulated devices go
 // through those devices' drivers.
 import { isDeepStrictEqual } from "node:util";
-import type { Touch } from "../../terminals/touch.ts";
-import { type Config, readEnvironment } from "../../../config/index.ts";
+import type { Accounting } from "#accounting.ts";
+import { type Config, readEnvironment } from "#config/index.ts";
+import type { Core } from "#core.ts";
 import {
+  type CardFormProblem,
   type DeviceKind,
   type Devices,
   type DevicesParts,
@@ -14,19 +16,17 @@ import {
   findCardForms,
   startDevices,
   type UnusedDevice,
-  type CardFormProblem,
-} from "../../../devices/index.ts";
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { CardForm } from "../../domain/printers/reader-profile.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type DeviceConfig, planTerminals, type TerminalPlan } from "../../terminals/device-plan.ts";
-import type { TerminalKey } from "../../terminals/states-and-timeouts.ts";
-import { toTerminalKey } from "../../terminals/terminal.ts";
-import type { PaymentDevices } from "../tills/index.ts";
+} from "#devices/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { CardForm } from "#domain/printers/reader-profile.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { PaymentDevices } from "#features/tills/index.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type DeviceConfig, planTerminals, type TerminalPlan } from "#terminals/device-plan.ts";
+import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
+import { toTerminalKey } from "#terminals/terminal.ts";
+import type { Touch } from "#terminals/touch.ts";
 import { writePickedKeyboards } from "./picked-keyboards.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
 import type { DeviceCondition, PluggedInDevice, TerminalDevice, Terminals } from "./terminal-access.ts";

@@ -1,9 +1,9 @@
 // Says when a card with nothing to print does not open the copier.
-import type { Accounting } from "../../accounting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Terminal } from "../../domain/printers/printing.ts";
-import { hourMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import { hourMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 interface Parts {
   readonly accounting: Pick<Accounting, "query">;

@@ -1,23 +1,24 @@
 // The API handlers of the terminals feature.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { toCents } from "../../domain/money/money.ts";
-import type { ReaderProfile } from "../../domain/printers/reader-profile.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { creditSize } from "../../http/approvals/request-size.ts";
-import { refuseFields } from "../../http/error-responses.ts";
-import type { Call, Handlers } from "../../http/handler.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
-import { cardFormText } from "../../words/card-form.ts";
-import type { Language } from "../../words/index.ts";
-import { boxOrigin } from "../network/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { toCents } from "#domain/money/money.ts";
+import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { boxOrigin } from "#features/network/index.ts";
+import { creditSize } from "#http/approvals/request-size.ts";
+import { refuseFields } from "#http/error-responses.ts";
+import type { Call, Handlers } from "#http/handler.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { cardFormText } from "#words/card-form.ts";
+import type { Language } from "#words/index.ts";
+import { say } from "#words/index.ts";
 import { removeReaderProfile } from "./device-settings.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
-import type { routes } from "./routes.ts";
 import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
 import type { simulationRoutes } from "./routes/simulation.ts";
+import type { routes } from "./routes.ts";
 import { addScreen, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
@@ -29,7 +30,6 @@ import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
 import { readCopierTicket, readReceiptKey } from "./walk-up/links.ts";
 import { buildVisitReceipt } from "./walk-up/receipt.ts";
 import { buildWholeReceipt, describeOwnReceipt, giveVoucherByKey } from "./walk-up/whole-visit.ts";
-import { say } from "../../words/index.ts";
 
 type Routes = typeof simulationRoutes;
 

@@ -1,16 +1,16 @@
 // Terminals: runs their sessions (`daemon/terminals/`), and connects readers, keypads and screens to them.
 
-import type { StartupCore } from "../../core.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { Printing } from "../../printing/start.ts";
-import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
-import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
-import type { Copiers } from "../copiers/index.ts";
-import { boxOrigin, linkOrigin } from "../network/index.ts";
-import type { CardBinding, CardReading } from "../people/index.ts";
-import type { SignIn } from "../sign-in/index.ts";
-import type { PaymentDevices } from "../tills/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { Copiers } from "#features/copiers/index.ts";
+import { boxOrigin, linkOrigin } from "#features/network/index.ts";
+import type { CardBinding, CardReading } from "#features/people/index.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
+import type { PaymentDevices } from "#features/tills/index.ts";
+import type { Printing } from "#printing/start.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { applyConfiguredTerminals } from "./configured-terminals.ts";
 import { BoxDevices } from "./devices.ts";
 import { RunningTerminals } from "./running-terminals.ts";
@@ -22,7 +22,7 @@ import { createTerminalService } from "./terminal-backend.ts";
 import type { WalkUpParts } from "./walk-up/walk-up-point.ts";
 import { WalkUpPoints } from "./walk-up/walk-up-points.ts";
 
-export { listDeviceProblems } from "../../terminals/device-plan.ts";
+export { listDeviceProblems } from "#terminals/device-plan.ts";
 export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
 export { addTerminalDevice } from "./device-settings.ts";
 export { handlers } from "./handlers.ts";

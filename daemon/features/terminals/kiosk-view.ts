@@ -1,11 +1,11 @@
 // Builds the view that a kiosk page gets of its terminal and the printers beside it.
 
-import { defined } from "../../domain/defined.ts";
-import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { printerTitleOf, printerTitles } from "../../http/printer-titles.ts";
-import { printAddress } from "../../runtime/addresses.ts";
-import { linkOrigin } from "../network/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, TerminalName } from "#domain/ids.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { printerTitleOf, printerTitles } from "#http/printer-titles.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { currentPresenceCode } from "./rotating-qr-code.ts";
 import type { KioskView } from "./routes/kiosk.ts";

@@ -1,12 +1,12 @@
 // Adds, changes and tries the payment devices of a terminal.
-import { defined } from "../../domain/defined.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import { money } from "../../domain/money/money.ts";
-import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "../../domain/refusal.ts";
-import { refuseFields } from "../../http/error-responses.ts";
-import type { Call, Reply } from "../../http/handler.ts";
-import { formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import { refuseFields } from "#http/error-responses.ts";
+import type { Call, Reply } from "#http/handler.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import {
   addTerminalDevice,
   changeDevice,

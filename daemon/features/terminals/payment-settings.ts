@@ -1,10 +1,10 @@
 // Translates between a payment device in the settings, which names a driver, and the API, which names a kind.
 import { z } from "zod";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import { currencyUnit } from "../../domain/money/money.ts";
-import { buildDeviceNames } from "../../domain/printers/device-name.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { currencyUnit } from "#domain/money/money.ts";
+import { buildDeviceNames } from "#domain/printers/device-name.ts";
 import {
   buildPaymentOptions,
   type PaymentDeviceView,

@@ -2,8 +2,8 @@
 // (image/debian/keyboards) reads it to give the box exclusive access to them.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Plan } from "../../../devices/index.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import type { Plan } from "#devices/index.ts";
+import { replaceFile } from "#runtime/files.ts";
 
 /** Name of the file in the data directory. */
 const fileName = "keyboards";

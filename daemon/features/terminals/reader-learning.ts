@@ -1,10 +1,10 @@
 // Learns how to convert a card reader's raw output to a card number, from a known card that is tapped twice.
-import type { Core } from "../../core.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { CardForm } from "../../domain/printers/reader-profile.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import { cardFormText } from "../../words/card-form.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { CardForm } from "#domain/printers/reader-profile.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import { cardFormText } from "#words/card-form.ts";
+import { type Language, say } from "#words/index.ts";
 import type { readerRoutes } from "./routes/readers.ts";
 import type { TerminalsContext } from "./service.ts";
 

@@ -1,8 +1,8 @@
 // Generates the rotating presence code that is embedded in the QR code on a printer's screen. A phone that
 // sends a valid presence code was at that screen in the last few minutes, so an old photograph of the QR code
 // is useless.
-import type { PrinterName } from "../../domain/ids.ts";
-import { isSameSecret } from "../../runtime/same-secret.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
 import type { TerminalsContext } from "./service.ts";
 
 type Parts = Pick<TerminalsContext, "secrets" | "clock">;

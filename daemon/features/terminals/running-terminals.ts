@@ -1,15 +1,15 @@
 // Runs the terminals of this box. Each terminal has one session, which gets input from card readers and
 // keypads. Sessions are started and ended as the operator adds, changes and removes terminals.
-import type { Core } from "../../core.ts";
-import { withHiddenTitles } from "../../terminals/untitled-screen.ts";
-import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import { displayName, type Queue, type Terminal } from "../../domain/printers/printing.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
-import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
-import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
-import { drawTextScreen } from "../../terminals/text-screen.ts";
-import { currentPage, drawTwoLinePages } from "../../terminals/two-line-display.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName, TerminalName } from "#domain/ids.ts";
+import { displayName, type Queue, type Terminal } from "#domain/printers/printing.ts";
+import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import { createTerminal, type TerminalHandle } from "#terminals/terminal.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import type { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { currentPage, drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { withHiddenTitles } from "#terminals/untitled-screen.ts";
 import type { Terminals } from "./terminal-access.ts";
 
 export interface RunningTerminalsParts

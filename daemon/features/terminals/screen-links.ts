@@ -1,10 +1,10 @@
 // Links touch screens to a terminal, and unlinks them.
 
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Outcome } from "#state/commands.ts";
 
 /** Returns the token with which a screen signs in as the terminal's. Only its hash is stored. */
 export async function addScreen(

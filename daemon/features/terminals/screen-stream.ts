@@ -1,6 +1,6 @@
 // Streams a terminal's screen, each time it changes.
-import type { TerminalName } from "../../domain/ids.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { TerminalsContext } from "./service.ts";
 
 /**

@@ -2,18 +2,18 @@
 // of paper or go offline, and shows the printed pages.
 import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
-import type { Config } from "../../../config/index.ts";
-import type { Accounting } from "../../accounting.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Config } from "#config/index.ts";
 
-import type { PrinterName } from "../../domain/ids.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import type { Inspection } from "../../printing/documents/inspect/inspector-pool.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import type {
   PrintedSide,
   SimulatedPrinter,
   SimulatedPrinters,
-} from "../../printing/printers/drivers/simulated.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+} from "#printing/printers/drivers/simulated.ts";
+import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
 
 export interface SimulationParts {
   readonly config: Pick<Config, "devices">;

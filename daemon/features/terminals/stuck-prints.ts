@@ -1,10 +1,10 @@
 // Somebody who signs in at another printer has left the one that stopped. Their print there is canceled, as it is
 // when they sign out, so that its rest is on the list.
-import type { Accounting } from "../../accounting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Terminal } from "../../domain/printers/printing.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import type { Printing } from "../../printing/start.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import type { Printing } from "#printing/start.ts";
 
 interface StuckPrintParts extends Pick<Printing, "stops" | "unreachableBox"> {
   readonly accounting: Pick<Accounting, "query">;

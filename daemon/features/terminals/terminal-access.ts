@@ -1,11 +1,10 @@
 // The running terminals of this box and their devices, as the API uses them.
-import type { CoinLine } from "../../../devices/index.ts";
-import type { Touch } from "../../terminals/touch.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { CardForm } from "../../domain/printers/reader-profile.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { Language } from "../../words/index.ts";
-import type { CardFormProblem } from "../../../devices/index.ts";
+import type { CardFormProblem, CoinLine } from "#devices/index.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { CardForm } from "#domain/printers/reader-profile.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Touch } from "#terminals/touch.ts";
+import type { Language } from "#words/index.ts";
 
 /** A terminal's screen as text. The box renders it, so that every text client shows the same. */
 export interface Screen {

@@ -1,9 +1,10 @@
 // Keeps a terminal's two-line displays up to date with its screen, in the language of who is signed in.
-import type { Config } from "../../../config/index.ts";
-import type { Accounting } from "../../accounting.ts";
-import type { TerminalName } from "../../domain/ids.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { Config } from "#config/index.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
 
 interface DisplayParts {
   readonly config: Pick<Config, "language">;

@@ -1,10 +1,10 @@
 // The part of a terminal's service that lists who can pay, and saves the user's choice.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
-import type { Copiers } from "../copiers/index.ts";
-import { placeCharges } from "../../words/place-usage.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Copiers } from "#features/copiers/index.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { placeCharges } from "#words/place-usage.ts";
 
 export const createPayerService = (
   accounting: Accounting,

@@ -1,11 +1,11 @@
 // Answers a terminal's price queries with the decision that a release would get.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { certainRefusalOf, type Explanation, missingCreditOf } from "../../domain/jobs/release-step.ts";
-import type { PriceAnswer, PriceQuery } from "../../terminals/job-selection.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId } from "#domain/ids.ts";
+import { certainRefusalOf, type Explanation, missingCreditOf } from "#domain/jobs/release-step.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { PriceAnswer, PriceQuery } from "#terminals/job-selection.ts";
 
 /** `isLocked` says whether a job still needs its PIN. */
 export function* answerPriceQueries(

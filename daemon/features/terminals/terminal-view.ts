@@ -1,11 +1,11 @@
 // A terminal and its screen as the API shows them.
 
-import { defined } from "../../domain/defined.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { Terminal } from "../../domain/printers/printing.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
-import type { Language } from "../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { markIfShared } from "#http/operator-scope.ts";
+import type { Language } from "#words/index.ts";
 import { describeDeviceFault } from "./device-finding.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { listPaymentSettings } from "./payment-settings.ts";

@@ -1,15 +1,15 @@
 // Takes a voucher for change at the cash desk: pays it out in cash, or opens a copier with it.
 import { createHash } from "node:crypto";
-import type { Core } from "../../core.ts";
-import type { TerminalName, UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isChangeBatch, refuseIfSpent } from "../../domain/money/voucher.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import { spendableChangeFrom } from "../../state/feature-levels.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import type { Visits } from "../people/index.ts";
-import { findVoucher, voucherIndex } from "../vouchers/index.ts";
+import type { Core } from "#core.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isChangeBatch, refuseIfSpent } from "#domain/money/voucher.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Visits } from "#features/people/index.ts";
+import { findVoucher, voucherIndex } from "#features/vouchers/index.ts";
+import type { Call } from "#http/handler.ts";
+import { spendableChangeFrom } from "#state/feature-levels.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import type { routes, TillVoucherView } from "./routes.ts";
 import { terminalTitleOf } from "./views.ts";
 

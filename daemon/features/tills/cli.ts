@@ -1,10 +1,10 @@
 // The `till` commands: set up tills, open and close them, and take payments.
-import { mentionOlder } from "../../cli/all-pages.ts";
+import { mentionOlder } from "#cli/all-pages.ts";
 import {
   amount,
+  type Context,
   choice,
   command,
-  type Context,
   flag,
   keyOption,
   type Lines,
@@ -13,8 +13,8 @@ import {
   reasonOption,
   text,
   usageError,
-} from "../../cli/declare.ts";
-import { payForms } from "../../domain/money/till.ts";
+} from "#cli/declare.ts";
+import { payForms } from "#domain/money/till.ts";
 import type { TillLineView, TillView } from "./routes.ts";
 
 const countOptions = {

@@ -1,14 +1,14 @@
 // Handlers for the cash desk: tills, payments, receipts and closings.
 
-import { defined } from "../../domain/defined.ts";
-import { takeBackCommandId } from "../../domain/ids.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { zero } from "../../domain/money/money.ts";
-import { noAmounts } from "../../domain/money/till.ts";
-import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { findVoucher } from "../vouchers/index.ts";
-import { describeVoucher, takeVoucher, type TillsContext } from "./change-vouchers.ts";
+import { defined } from "#domain/defined.ts";
+import { takeBackCommandId } from "#domain/ids.ts";
+import { zero } from "#domain/money/money.ts";
+import { noAmounts } from "#domain/money/till.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { findVoucher } from "#features/vouchers/index.ts";
+import { withActiveOrClosedUser, withUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
+import { describeVoucher, type TillsContext, takeVoucher } from "./change-vouchers.ts";
 import { findPayers } from "./payer-search.ts";
 import { findReceipts, handOutReceipt } from "./receipt-delivery.ts";
 import type { routes } from "./routes.ts";

@@ -1,13 +1,13 @@
 // Tills: the cash desk with its receipts and closings, and the coin and card devices at terminals.
 
-import { WalkUpVisits } from "./devices/walk-up-visits.ts";
-import type { StartupCore } from "../../core.ts";
-import { say } from "../../words/index.ts";
-import type { Visits } from "../people/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Visits } from "#features/people/index.ts";
+import { say } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import { PaymentDevices } from "./devices/payment-devices.ts";
+import { WalkUpVisits } from "./devices/walk-up-visits.ts";
 import { scheduleTillClosings } from "./period-closing.ts";
 import { terminalTitleOf } from "./views.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
 
 export { returnableCredit, waitForDevice } from "./devices/change.ts";
 export type { PaymentDevices } from "./devices/payment-devices.ts";

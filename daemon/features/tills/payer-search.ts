@@ -1,13 +1,13 @@
 // Finds the customer at the cash desk by card, by the code of a visitor without an account, or by name.
 
-import { computeVisitBill } from "../people/index.ts";
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { splitSearchWords } from "../../domain/search-text.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { creditOf } from "#domain/money/account.ts";
+import type { User } from "#domain/people/user.ts";
+import { splitSearchWords } from "#domain/search-text.ts";
+import { computeVisitBill } from "#features/people/index.ts";
+import type { HandlerAnswer } from "#http/route.ts";
 import type { routes } from "./routes.ts";
-import { creditOf } from "../../domain/money/account.ts";
 
 /** Limit on the people that a search returns. */
 const maxSearchResults = 8;

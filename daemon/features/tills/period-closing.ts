@@ -1,9 +1,9 @@
 // Closes the day, month and year of this box's tills when each is over.
 
-import type { Core } from "../../core.ts";
-import { isClockInDoubt } from "../../domain/boxes/clock-trust.ts";
-import { chooseTillZone, isPeriodOver } from "../../domain/money/till-bookkeeping.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Core } from "#core.ts";
+import { isClockInDoubt } from "#domain/boxes/clock-trust.ts";
+import { chooseTillZone, isPeriodOver } from "#domain/money/till-bookkeeping.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
 /**
  * How often to check whether a till's day, month or year has ended and must be closed. If no cashier uses the

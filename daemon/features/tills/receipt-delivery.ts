@@ -1,17 +1,17 @@
 // Finds the receipts of a till, and hands them out on paper or by mail.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type RowId, rowId, type TillName, takeBackCommandId } from "../../domain/ids.ts";
-import type { MoneyRow } from "../../domain/money/ledger.ts";
-import { money } from "../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { payForms, type TillReceipt } from "../../domain/money/till.ts";
-import type { User } from "../../domain/people/user.ts";
-import { nameAuthor } from "../../http/person-names.ts";
-import { formatDate, formatMoney, roundToCoin } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
-import { chooseLanguage } from "../../words/offered-languages.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type RowId, rowId, type TillName, takeBackCommandId } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { payForms, type TillReceipt } from "#domain/money/till.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { nameAuthor } from "#http/person-names.ts";
+import { formatDate, formatMoney, roundToCoin } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import type { HandedReceiptView, TillReceiptView } from "./routes.ts";
 import { buildReceiptLine, refuseUnknownTill, tillTitleOf } from "./views.ts";
 

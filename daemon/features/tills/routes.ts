@@ -1,9 +1,10 @@
 // Routes for the cash desk: tills, their payments, receipts and closings.
-import { visitBill } from "../people/routes.ts";
+
 import { z } from "zod";
-import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
-import { closingSpans, payForms, tillActs } from "../../domain/money/till.ts";
-import { defineRoutes, usualSafeguards } from "../../http/route.ts";
+import { namePattern, type RowId, type TillName } from "#domain/ids.ts";
+import { closingSpans, payForms, tillActs } from "#domain/money/till.ts";
+import { visitBill } from "#features/people/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   amount,
   byName,
@@ -17,7 +18,7 @@ import {
   typedLogin,
   usableAmount,
   version,
-} from "../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 
 export const tillName = z
   .string()
@@ -251,7 +252,7 @@ export const routes = defineRoutes("books", {
     summary: { en: "Open a till with its float", fr: "Ouvrir une caisse avec son fonds" },
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,
@@ -272,7 +273,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,
@@ -298,7 +299,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.refund",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "by-key",
     params,
@@ -312,7 +313,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.refund",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "by-key",
     params,
@@ -326,7 +327,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,
@@ -340,7 +341,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,

@@ -1,10 +1,10 @@
 // Finds the counts at which money was missing from a till, and records their explanations.
-import type { Core } from "../../core.ts";
-import type { TillName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { addAmounts, noAmounts, sumAmounts } from "../../domain/money/till.ts";
-import { dayMs } from "../../domain/time-units.ts";
+import type { Core } from "#core.ts";
+import type { TillName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { addAmounts, noAmounts, sumAmounts } from "#domain/money/till.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
 
 /** The home page stops showing a shortage after this time. The till's closings still list it. */
 const shortageWindowMs = 60 * dayMs;

@@ -1,12 +1,12 @@
 // Sets up and closes tills, filling in what a request leaves out.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CommandId, TillName } from "../../domain/ids.ts";
-import { dailyTakingsLimit } from "../../domain/boxes/observer-takings-limit.ts";
-import { noAmounts, type Till } from "../../domain/money/till.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, TillName } from "#domain/ids.ts";
+import { noAmounts, type Till } from "#domain/money/till.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
 import type { routes } from "./routes.ts";
 
 type TillChange = Call<(typeof routes)["PUT /api/v1/tills/{till}"]>["body"];

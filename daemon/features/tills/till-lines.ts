@@ -1,12 +1,12 @@
 // Reads one page of a till's journal from the ledger.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { RowId, TillName } from "../../domain/ids.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { Call } from "../../http/handler.ts";
-import { byNameOf } from "../../http/person-names.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { RowId, TillName } from "#domain/ids.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import type { Call } from "#http/handler.ts";
+import { byNameOf } from "#http/person-names.ts";
 import type { routes, TillLineView } from "./routes.ts";
 import { refuseUnknownTill, toTillLineViews } from "./views.ts";
 

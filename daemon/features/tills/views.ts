@@ -1,19 +1,19 @@
 // Converts tills, their receipts and their journal lines to the form that the API returns.
 
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { TillName } from "../../domain/ids.ts";
-import type { MoneyRow, TillRow } from "../../domain/money/ledger.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { TillName } from "#domain/ids.ts";
+import type { MoneyRow, TillRow } from "#domain/money/ledger.ts";
 import {
   excessCashOf,
   newTillState,
   type Till,
   type TillReceipt,
   type TillState,
-} from "../../domain/money/till.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
-import { say } from "../../words/index.ts";
+} from "#domain/money/till.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { markIfShared } from "#http/operator-scope.ts";
+import { say } from "#words/index.ts";
 import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
 
 export const refuseUnknownTill = (name: TillName): Refusal => notFound("till", name);

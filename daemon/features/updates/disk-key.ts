@@ -3,7 +3,7 @@
 // image/disk/tree/usr/lib/quoin-system/open-data.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type KeyPlace, keyPlaces } from "../../domain/boxes/box.ts";
+import { type KeyPlace, keyPlaces } from "#domain/boxes/box.ts";
 
 export interface DiskKey {
   /** Where the key is stored, or undefined if this machine is not a Quoin appliance. */

@@ -1,7 +1,7 @@
 // The API handlers of the updates feature.
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { Handlers } from "../../http/handler.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Handlers } from "#http/handler.ts";
 import type { routes } from "./routes.ts";
 import type { UpdatesContext } from "./service.ts";
 import { toReleaseView, toRolloutView, toUpdateStateView } from "./views.ts";

@@ -1,9 +1,9 @@
 // The updates of an appliance and of a whole cluster, and the key of an appliance's disk.
 import { join } from "node:path";
-import type { ClusterAccess, Engine } from "../../boxes/engine.ts";
-import type { StartupCore } from "../../core.ts";
-import { processor } from "../../runtime/machine.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
+import type { ClusterAccess, Engine } from "#boxes/engine.ts";
+import type { StartupCore } from "#core.ts";
+import { processor } from "#runtime/machine.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
 import { openDiskKey } from "./disk-key.ts";
 import { type MemberParts, RolloutMember } from "./rollout-member.ts";
 import { openRollouts, type Rollouts } from "./rollouts.ts";
@@ -14,11 +14,11 @@ import { openUpdates } from "./updates.ts";
 import { checkOtherVoters, serveSteadiness } from "./voter-check.ts";
 
 export type { SelfTestState } from "./boot-health-check.ts";
+export { handlers } from "./handlers.ts";
 export { findCulprit } from "./rollout-progress.ts";
 export { readOfferedRelease } from "./server-updates.ts";
-export { startTrialSelfTest } from "./trial-self-test.ts";
-export { handlers } from "./handlers.ts";
 export type { UpdatesService } from "./service.ts";
+export { startTrialSelfTest } from "./trial-self-test.ts";
 export { toUpdateStateView } from "./views.ts";
 
 const stepIntervalMs = 3_000;

@@ -4,8 +4,8 @@ import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { promisify } from "node:util";
-import { defined } from "../../domain/defined.ts";
-import { processor } from "../../runtime/machine.ts";
+import { defined } from "#domain/defined.ts";
+import { processor } from "#runtime/machine.ts";
 import type { InnerDisk } from "./routes/disk.ts";
 
 /** A disk, a partition or an opened LUKS partition, as lsblk describes it. */

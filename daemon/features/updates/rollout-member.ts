@@ -1,6 +1,6 @@
 // This box's part in a rollout: it fetches the file, installs it in its turn, and reports. No box leads, and
 // each step follows from the state and the disk, so any box may crash at any moment.
-import type { Accounting } from "../../accounting.ts";
+import type { Accounting } from "#accounting.ts";
 import {
   isFailure,
   isRolloutOpen,
@@ -12,14 +12,14 @@ import {
   type RolloutFile,
   turnMs,
   type UpdateTurn,
-} from "../../domain/boxes/rollout.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type BundleHeader, isOlderRelease } from "../../update-format/bundle.ts";
+} from "#domain/boxes/rollout.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type BundleHeader, isOlderRelease } from "#update-format/bundle.ts";
 import { type BoxProgress, findNextBox, listProgress, type ProgressParts } from "./rollout-progress.ts";
 import type { SharedFiles } from "./shared-files.ts";
 import type { Installer } from "./updates.ts";

@@ -1,14 +1,8 @@
 // Works out from the state where each box stands in a rollout.
-import type { Accounting } from "../../accounting.ts";
-import type { BoxRecord } from "../../domain/boxes/box.ts";
-import {
-  isFailure,
-  isOverdue,
-  type BoxStage,
-  type Rollout,
-  rolloutLevel,
-} from "../../domain/boxes/rollout.ts";
-import type { BoxId } from "../../domain/ids.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { type BoxStage, isFailure, isOverdue, type Rollout, rolloutLevel } from "#domain/boxes/rollout.ts";
+import type { BoxId } from "#domain/ids.ts";
 
 export interface BoxProgress extends Pick<BoxRecord, "id" | "name"> {
   readonly stage: BoxStage;

@@ -1,10 +1,10 @@
 // Begins a rollout with a file that was uploaded to this box, or that it found on the site's server.
-import type { Accounting } from "../../accounting.ts";
-import { isNewOffer, isRolloutOpen, type Rollout, rolloutLevel } from "../../domain/boxes/rollout.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type BundleHeader, isOlderRelease, type Release } from "../../update-format/bundle.ts";
+import type { Accounting } from "#accounting.ts";
+import { isNewOffer, isRolloutOpen, type Rollout, rolloutLevel } from "#domain/boxes/rollout.ts";
+import { defined } from "#domain/defined.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { type BundleHeader, isOlderRelease, type Release } from "#update-format/bundle.ts";
 import type { MemberParts } from "./rollout-member.ts";
 import { type BoxProgress, listProgress } from "./rollout-progress.ts";
 import { refuseFile } from "./update-files.ts";

@@ -1,21 +1,17 @@
 // Fetches updates from the site's own server at night. In a cluster, the first box to find one begins a rollout.
-import type { Core } from "../../core.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { localHourAndWeekday } from "../../runtime/clock.ts";
-import { stripUrlCredentials } from "../../runtime/log.ts";
-import { processor } from "../../runtime/machine.ts";
-import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import {
-  findReleaseProblem,
-  maxUpdateHeaderBytes,
-  parseUnverifiedHeader,
-} from "../../update-format/bundle.ts";
+import type { Core } from "#core.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { localHourAndWeekday } from "#runtime/clock.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { processor } from "#runtime/machine.ts";
+import { findBlockPage } from "#runtime/outgoing/block-page.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { findReleaseProblem, maxUpdateHeaderBytes, parseUnverifiedHeader } from "#update-format/bundle.ts";
 import type { Rollouts } from "./rollouts.ts";
 import { refuseFile } from "./update-files.ts";
 import { isWorthTrying } from "./updater-requests.ts";
 import type { Updates } from "./updates.ts";
-import { findBlockPage } from "../../runtime/outgoing/block-page.ts";
 
 export interface ServerUpdateParts extends Pick<Core, "http" | "clock" | "log"> {
   /** The URL of the update file, or undefined if no update server is configured. */

@@ -1,5 +1,5 @@
 // What the handlers of updates need in addition to `Core`.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
 import type { DiskKey } from "./disk-key.ts";
 import type { Rollouts } from "./rollouts.ts";
 import type { Updates } from "./updates.ts";

@@ -2,10 +2,10 @@
 import { createReadStream, existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { BoxId } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { ignoreMissing, makeDirectory, syncDirectory } from "../../runtime/files.ts";
-import type { BundleHeader } from "../../update-format/bundle.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { ignoreMissing, makeDirectory, syncDirectory } from "#runtime/files.ts";
+import type { BundleHeader } from "#update-format/bundle.ts";
 import { type FileProblem, refuseFile, saveUpdateFile } from "./update-files.ts";
 import type { Installer } from "./updates.ts";
 import type { UpdatePeers } from "./voter-check.ts";

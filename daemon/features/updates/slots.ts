@@ -11,8 +11,8 @@ import {
   parseGrubEnvironment,
   parseRunningSlot,
   type Slot,
-} from "../../update-format/boot-choice.ts";
-import type { BundleHeader, Release } from "../../update-format/bundle.ts";
+} from "#update-format/boot-choice.ts";
+import type { BundleHeader, Release } from "#update-format/bundle.ts";
 
 const run = promisify(execFile);
 

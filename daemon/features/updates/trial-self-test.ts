@@ -1,7 +1,7 @@
 // Runs the printing self-test while a system update is on trial (newly installed and not yet confirmed to
 // work). The updater uses the result to decide whether to keep the update.
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { SelfTestState } from "./boot-health-check.ts";
 import type { Updates } from "./updates.ts";
 

@@ -3,14 +3,14 @@ import { createHash, type KeyObject } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { open, rm, statfs } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type BundleHeader,
   type BundleProblem,
   maxUpdateHeaderBytes,
   openBundle,
   openUnverifiedBundle,
-} from "../../update-format/bundle.ts";
+} from "#update-format/bundle.ts";
 
 export type FileProblem = BundleProblem | "cut" | "no-room";
 

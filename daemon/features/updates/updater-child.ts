@@ -7,13 +7,13 @@ import { constants, existsSync } from "node:fs";
 import { open, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { defined } from "../../domain/defined.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import { systemClock } from "../../runtime/clock.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { readBootId } from "../../runtime/machine.ts";
-import { otherSlot, type Slot, withDefaultSlot, withTrialSlot } from "../../update-format/boot-choice.ts";
-import { findReleaseProblem, maxUpdateHeaderBytes, openBundle } from "../../update-format/bundle.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { readBootId } from "#runtime/machine.ts";
+import { otherSlot, type Slot, withDefaultSlot, withTrialSlot } from "#update-format/boot-choice.ts";
+import { findReleaseProblem, maxUpdateHeaderBytes, openBundle } from "#update-format/bundle.ts";
 import {
   type BoxStatusReport,
   findTrialFailures,

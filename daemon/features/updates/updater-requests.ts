@@ -1,6 +1,6 @@
 // The files through which the daemon and the root-owned updater communicate: the daemon's request and
 // the updater's status.
-import { type BundleProblem, isOlderRelease, type Release } from "../../update-format/bundle.ts";
+import { type BundleProblem, isOlderRelease, type Release } from "#update-format/bundle.ts";
 import type { TrialFailure } from "./boot-health-check.ts";
 
 /** The folder for update files, owned by the daemon. */

@@ -1,8 +1,8 @@
 // Releases and the state of an update as the API shows them.
-import { type BoxStage, isRolloutOpen, missingFiles } from "../../domain/boxes/rollout.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Release } from "../../update-format/bundle.ts";
-import { type Language, say } from "../../words/index.ts";
+import { type BoxStage, isRolloutOpen, missingFiles } from "#domain/boxes/rollout.ts";
+import { defined } from "#domain/defined.ts";
+import type { Release } from "#update-format/bundle.ts";
+import { type Language, say } from "#words/index.ts";
 import type { TrialFailure } from "./boot-health-check.ts";
 import { findCulprit } from "./rollout-progress.ts";
 import type { RolloutView } from "./routes/rollout.ts";

@@ -1,6 +1,6 @@
 // French texts for appliance updates.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { updates as english } from "./words.en.ts";
 
 export const updates: Translation<typeof english> = {

@@ -1,14 +1,14 @@
 // Renders a batch of vouchers as a PDF of cards.
-import { defined } from "../../domain/defined.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
-import type { Language } from "../../words/index.ts";
-import { linkOrigin } from "../network/index.ts";
+import { defined } from "#domain/defined.ts";
+import { formatVoucherCode } from "#domain/money/voucher-code.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { makeFileInThread } from "#runtime/file-threads/runner.ts";
+import type { Language } from "#words/index.ts";
 import { deriveVoucherCodes } from "./code-derivation.ts";
 import type { VouchersContext } from "./service.ts";
-import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import type { VoucherSheetRequest } from "./vouchers-pdf.ts";
 
 /**

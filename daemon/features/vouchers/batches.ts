@@ -1,14 +1,14 @@
 // Creates batches of vouchers, from new codes or from a file.
-import type { Core } from "../../core.ts";
-import type { CreditOrigin, NewCreditOrigin } from "../../domain/money/credit-origin.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import { maxVouchersPerCommand, type VoucherBatch } from "../../domain/money/voucher.ts";
-import { beginningOf, dayAt } from "../../runtime/days.ts";
-import { uuidv7 } from "../../runtime/random.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { CreditOrigin, NewCreditOrigin } from "#domain/money/credit-origin.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { maxVouchersPerCommand, type VoucherBatch } from "#domain/money/voucher.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { beginningOf, dayAt } from "#runtime/days.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import { deriveVoucherCodes, voucherIndex } from "./code-derivation.ts";
 import type { VoucherPlan } from "./voucher-import.ts";
 

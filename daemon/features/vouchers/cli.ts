@@ -1,9 +1,9 @@
 // The `voucher` commands: create, import, list and redeem vouchers, which are cards that add credit once.
-import { amount, choice, command, dryRunOption, keyOption, noun, text, upload } from "../../cli/declare.ts";
-import { formatSkippedInput } from "../../cli/list-files.ts";
-import { untilOption } from "../../cli/until.ts";
-import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
-import { dateOrders } from "../../runtime/sheets/cells.ts";
+import { amount, choice, command, dryRunOption, keyOption, noun, text, upload } from "#cli/declare.ts";
+import { formatSkippedInput } from "#cli/list-files.ts";
+import { untilOption } from "#cli/until.ts";
+import { creditOrigins, newCreditOrigins } from "#domain/money/credit-origin.ts";
+import { dateOrders } from "#runtime/sheets/cells.ts";
 
 export const voucherCommands = noun({ name: "voucher", alias: "vouchers" }, [
   command("make <count>", {

@@ -1,10 +1,10 @@
 // Derives voucher codes, and the lookup keys under which vouchers are stored.
 import { createHash } from "node:crypto";
-import type { Accounting } from "../../accounting.ts";
-import { spendableChangeFrom } from "../../state/feature-levels.ts";
-import { createDigitCode, createVoucherCode, normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import { createDigitCode, createVoucherCode, normalizeVoucherCode } from "#domain/money/voucher-code.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { spendableChangeFrom } from "#state/feature-levels.ts";
 
 /**
  * Derives a batch's codes from the site's secret, so that sheets can be reprinted without storing the codes.

@@ -1,21 +1,22 @@
 // Handlers for vouchers, which are created in batches, printed on sheets and redeemed once.
-import { chooseLanguage } from "../../words/offered-languages.ts";
-import { redeemOwnVoucher, redeemVoucher } from "./redemption.ts";
-import type { Core } from "../../core.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
-import { creditSize } from "../../http/approvals/request-size.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Call, Handlers } from "../../http/handler.ts";
-import { markIfHeld, rehearse } from "../../http/previews.ts";
-import { say } from "../../words/index.ts";
+
+import type { Core } from "#core.ts";
+import { formatVoucherCode } from "#domain/money/voucher-code.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { creditSize } from "#http/approvals/request-size.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Call, Handlers } from "#http/handler.ts";
+import { markIfHeld, rehearse } from "#http/previews.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { say } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import { printBatch } from "./batch-sheets.ts";
 import { batchValueOf, createBatch, hasNothingToImport, importBatch } from "./batches.ts";
+import { redeemOwnVoucher, redeemVoucher } from "./redemption.ts";
 import type { routes } from "./routes.ts";
 import type { VouchersContext } from "./service.ts";
 import { buildBatchView, describeSkippedInput, previewView, refuseEmptyList, toBatchView } from "./views.ts";
 import { planVoucherImport, type VoucherPlan } from "./voucher-import.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
 
 export const handlers: Handlers<typeof routes, VouchersContext> = {
   "GET /api/v1/vouchers": async ({ accounting }) => {

@@ -1,5 +1,5 @@
 // Handlers for vouchers, which are created in batches, printed on sheets and redeemed once.
-import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
+import { type AttemptParts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { VouchersService } from "./service.ts";
 
 export { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "./code-derivation.ts";
@@ -9,4 +9,4 @@ export type { VouchersService } from "./service.ts";
 export const start = (
   core: AttemptParts,
   { addresses }: Pick<VouchersService, "addresses">,
-): VouchersService => ({ addresses, voucherTries: new SignInAttempts(core) });
+): VouchersService => ({ addresses, voucherAttempts: new SignInAttempts(core) });

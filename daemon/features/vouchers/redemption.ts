@@ -1,11 +1,11 @@
 // Redeems a voucher, with a limit on the unknown codes that users type themselves.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Outcome } from "../../state/commands.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Outcome } from "#state/commands.ts";
 import { voucherIndex } from "./code-derivation.ts";
 import type { VouchersContext } from "./service.ts";
 
@@ -31,7 +31,7 @@ export async function redeemOwnVoucher(
 ): Promise<Outcome<"redeem-voucher">> {
   const counts = [countOf("vouchers", me.id), countOf("web-codes", context.box)];
   const description = { way: "web", proof: "voucher", user: me, address } as const;
-  const outcome = await context.voucherTries.attempt(counts, description, async () => {
+  const outcome = await context.voucherAttempts.attempt(counts, description, async () => {
     const redeemed = await redeemVoucher(context, { ...redemption, user: me.id });
     return isRefusal(redeemed) && redeemed.refused === "voucher-unknown" ? undefined : redeemed;
   });

@@ -1,17 +1,17 @@
 // Routes for vouchers: creating batches, printing sheets of cards, and redeeming.
 import { z } from "zod";
-import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
-import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
-import { defineRoutes, usualSafeguards } from "../../http/route.ts";
+import { creditOrigins, newCreditOrigins } from "#domain/money/credit-origin.ts";
+import { maxVouchersPerBatch } from "#domain/money/voucher.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   columnChoice,
   listColumns,
   needsApproval,
   refusedRow,
   unusedFields,
-} from "../../http/schemas/list-files.ts";
-import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
-import { dateOrders } from "../../runtime/sheets/cells.ts";
+} from "#http/schemas/list-files.ts";
+import { amount, moneyOut, text, time, typedLogin } from "#http/schemas/shapes.ts";
+import { dateOrders } from "#runtime/sheets/cells.ts";
 import { voucherFields } from "./voucher-fields.ts";
 
 const params = z.object({ batch: z.string().max(64) });
@@ -85,7 +85,7 @@ export const routes = defineRoutes("books", {
     summary: { en: "Make a batch of vouchers", fr: "Créer une série de bons" },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({
@@ -118,7 +118,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     query: z.strictObject({
@@ -135,7 +135,7 @@ export const routes = defineRoutes("books", {
     },
     who: "operator",
     permission: "local.change",
-    freshProof: "always",
+    reauthentication: "always",
     audit: { act: "vouchers downloaded", when: "after" },
     params,
     answer: z.any(),
@@ -157,7 +157,7 @@ export const routes = defineRoutes("books", {
     subject: "people",
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params: z.object({ login: typedLogin }),
@@ -169,7 +169,7 @@ export const routes = defineRoutes("books", {
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({ code }),

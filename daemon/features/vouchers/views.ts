@@ -1,14 +1,14 @@
 // Converts voucher batches and import previews to the form that the API returns.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { isChangeBatch, type VoucherBatch } from "../../domain/money/voucher.ts";
-import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { isChangeBatch, type VoucherBatch } from "#domain/money/voucher.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/index.ts";
 import type { routes, VoucherBatchView } from "./routes.ts";
 import type { VoucherPlan } from "./voucher-import.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
 
 /** Limit on the groups of cards (same value and expiry) that an import preview lists. */
 const maxKindsShown = 50;

@@ -1,24 +1,24 @@
 // Parses a file of vouchers and compares it with the existing ones, without changing anything.
-import type { Accounting } from "../../accounting.ts";
-import type { Core } from "../../core.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import { openList } from "../../runtime/sheets/sheet-reader.ts";
-import type { ImportTable, RefusedCell } from "../../runtime/sheets/table.ts";
-import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { maxVouchersPerBatch } from "#domain/money/voucher.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { openList } from "#runtime/sheets/sheet-reader.ts";
+import type { ImportTable, RefusedCell } from "#runtime/sheets/table.ts";
+import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
 import { voucherIndex } from "./code-derivation.ts";
+import type { VoucherField } from "./voucher-fields.ts";
 import {
   type ListedVoucher,
   readVoucherList,
   type VoucherChoices,
   type VoucherProblem,
 } from "./voucher-list.ts";
-import type { VoucherField } from "./voucher-fields.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
 
 interface VoucherImportParts extends Pick<Core, "clock" | "currency" | "zone"> {
   readonly accounting: Pick<Accounting, "query">;

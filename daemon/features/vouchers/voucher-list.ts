@@ -1,7 +1,7 @@
 // Parses vouchers exported by another program: one per row, each with its own value and expiry date.
-import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
+import { defined } from "#domain/defined.ts";
+import type { Money } from "#domain/money/money.ts";
+import { normalizeVoucherCode } from "#domain/money/voucher-code.ts";
 import {
   type DateOrder,
   findFieldOf,
@@ -14,8 +14,9 @@ import {
   parseDateCell,
   parseYesNoCell,
   unwrapCode,
-} from "../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+} from "#runtime/sheets/cells.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   type CellProblem,
@@ -27,8 +28,7 @@ import {
   maxHeaderSearchRows,
   type RefusedCell,
   truncateCell,
-} from "../../runtime/sheets/table.ts";
-import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
+} from "#runtime/sheets/table.ts";
 import type { VoucherField } from "./voucher-fields.ts";
 
 const headersByField: Readonly<Record<VoucherField, string>> = {

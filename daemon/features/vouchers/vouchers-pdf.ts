@@ -1,18 +1,12 @@
 // Renders vouchers as a PDF of cut-out cards, eighteen per page.
-import { defined } from "../../domain/defined.ts";
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import type { Money } from "../../domain/money/money.ts";
-import {
-  type Block,
-  layOutLetterhead,
-  paragraph,
-  singleLine,
-  space,
-  stack,
-} from "../../runtime/paper/blocks.ts";
-import { type PaperFile, renderCards } from "../../runtime/paper/pages.ts";
-import { formatDay, formatMoney } from "../../words/format.ts";
-import { type Language, say } from "../../words/index.ts";
+
+import type { Letterhead } from "#domain/boxes/establishment.ts";
+import { defined } from "#domain/defined.ts";
+import type { Money } from "#domain/money/money.ts";
+import { type Block, layOutLetterhead, paragraph, singleLine, space, stack } from "#runtime/paper/blocks.ts";
+import { type PaperFile, renderCards } from "#runtime/paper/pages.ts";
+import { formatDay, formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 
 export interface VoucherSheetRequest {
   readonly codes: readonly string[];

@@ -1,6 +1,6 @@
 // Bons : lots, planches et import.
 
-import type { Translation } from "../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { vouchers as english } from "./words.en.ts";
 
 export const vouchers: Translation<typeof english> = {

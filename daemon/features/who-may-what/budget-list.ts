@@ -1,24 +1,24 @@
 // Lists the budgets that a manager may see.
-import type { Core } from "../../core.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import { budgetsFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import type { Period } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { BudgetStanding } from "#domain/limits/budget.ts";
+import { describeBudgetYear, judgeBudget } from "#domain/limits/budget-outlook.ts";
+import { type BudgetOwner, toBudgetName } from "#domain/limits/purse.ts";
+import type { QuotaLine } from "#domain/limits/quota.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { describeBudgets } from "#http/budget-standings.ts";
+import { type PageQuery, pageIfAsked } from "#http/lists.ts";
+import { findReach } from "#http/operator-scope.ts";
+import { toTimeRange } from "#http/report-period.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import { dayAt } from "#runtime/days.ts";
+import { budgetsFrom } from "#state/feature-levels.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetView, budgetRoutes } from "./routes/budgets.ts";
 import { toQuotaLineViews } from "./views.ts";
-import { findReach } from "../../http/operator-scope.ts";
-import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
-import { type BudgetOwner, toBudgetName } from "../../domain/limits/purse.ts";
-import type { QuotaLine } from "../../domain/limits/quota.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { describeBudgets } from "../../http/budget-standings.ts";
-import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
-import type { Period } from "../../domain/calendar.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BudgetStanding } from "../../domain/limits/budget.ts";
-import { describeBudgetYear, judgeBudget } from "../../domain/limits/budget-outlook.ts";
-import { toTimeRange } from "../../http/report-period.ts";
-import { dayAt } from "../../runtime/days.ts";
 
 const maxLines = 20;
 

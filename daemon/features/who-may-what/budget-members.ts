@@ -1,30 +1,31 @@
 // Lists a budget's members and what they spent, and adds or removes one: for operators, and for its head.
-import { isWithinReach } from "../../domain/access/role-permissions.ts";
-import { dateAt, firstDayOfSpan } from "../../domain/calendar.ts";
-import { normalizeLogin } from "../../domain/people/login.ts";
-import type { User } from "../../domain/people/user.ts";
-import { findReach } from "../../http/operator-scope.ts";
-import { findDayStart } from "../../runtime/days.ts";
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { Budget, BudgetStanding } from "../../domain/limits/budget.ts";
-import { defined } from "../../domain/defined.ts";
-import { nobody, type UserId } from "../../domain/ids.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import { everyActivity, type UnitKind } from "../../domain/people/organisational-unit.ts";
+
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { isWithinReach } from "#domain/access/role-permissions.ts";
+import { dateAt, firstDayOfSpan } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { nobody, type UserId } from "#domain/ids.ts";
+import type { Budget, BudgetStanding } from "#domain/limits/budget.ts";
 import {
-  budgetAccount,
   type BudgetOwner,
+  budgetAccount,
   isSameBudget,
   namesBudget,
   type ShareStanding,
   toBudgetName,
-} from "../../domain/limits/purse.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
-import { describeBudgets } from "../../http/budget-standings.ts";
-import { noSuchUser } from "../../http/find-user.ts";
-import { userNameOf } from "../../http/person-names.ts";
+} from "#domain/limits/purse.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { everyActivity, type UnitKind } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { describeBudgets } from "#http/budget-standings.ts";
+import { noSuchUser } from "#http/find-user.ts";
+import { findReach } from "#http/operator-scope.ts";
+import { userNameOf } from "#http/person-names.ts";
+import { findDayStart } from "#runtime/days.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetUseView } from "./routes/budget-members.ts";
 import type { BudgetView } from "./routes/budgets.ts";

@@ -1,20 +1,20 @@
 // Saves the terms of budgets, allocates money to them, and shows them as the API does.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { BudgetStanding } from "../../domain/limits/budget.ts";
-import { defined } from "../../domain/defined.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import { sumBy } from "../../domain/sum.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { type BudgetOwner, isSameBudget, toBudgetName } from "../../domain/limits/purse.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Call } from "../../http/handler.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import type { Command } from "../../state/commands.ts";
-import { budgetGroupsFrom } from "../../state/feature-levels.ts";
-import { say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { BudgetStanding } from "#domain/limits/budget.ts";
+import { type BudgetOwner, isSameBudget, toBudgetName } from "#domain/limits/purse.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { sumBy } from "#domain/sum.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Call } from "#http/handler.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import type { Command } from "#state/commands.ts";
+import { budgetGroupsFrom } from "#state/feature-levels.ts";
+import { say } from "#words/index.ts";
 import type { BudgetView, budgetRoutes, UnbudgetedView } from "./routes/budgets.ts";
 
 export function toBudgetView({ accounting }: Core, standing: BudgetStanding): BudgetView {

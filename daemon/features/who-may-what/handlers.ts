@@ -1,19 +1,21 @@
 // The API handlers of the who-may-what feature.
+
+import { defined } from "#domain/defined.ts";
 import {
   judgeRight,
   type PrinterFunction,
   printerFunctions,
   saysOnlyNever,
-} from "../../domain/limits/access-right.ts";
-import { defined } from "../../domain/defined.ts";
-import { entryOf } from "../../domain/people/group-nesting.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+} from "#domain/limits/access-right.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Handlers } from "#http/handler.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { listBudgets, readOutlooks } from "./budget-list.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";
 import { allocate, convertQuota, listUnbudgeted, saveBudget, showBudget } from "./budget-setup.ts";
+import { toCheckedRulesView } from "./ineffective-rules.ts";
 import { removeQuota, saveQuota, saveRight } from "./limit-setup.ts";
 import { listExceptions, showOverview } from "./overview.ts";
 import { savePayer, showPurses, toPayerView, withPayerOwner } from "./payer-setup.ts";
@@ -22,17 +24,16 @@ import { withOwner } from "./quota-owner-lookup.ts";
 import { tryRelease } from "./release-trial.ts";
 import { withVisiblePrinters } from "./rights-row.ts";
 import type { routes } from "./routes.ts";
-import { toCheckedRulesView } from "./ineffective-rules.ts";
 import { tryRule } from "./rule-trial.ts";
 import type { LimitsContext } from "./service.ts";
 import {
   flagCutOffBoxes,
-  toOwnRulesView,
   listQuotaLineViews,
-  toSavedQuotaView,
+  namePeopleInRules,
+  toOwnRulesView,
   toQuotaView,
   toRightsRow,
-  namePeopleInRules,
+  toSavedQuotaView,
 } from "./views.ts";
 
 export const handlers: Handlers<typeof routes, LimitsContext> = {

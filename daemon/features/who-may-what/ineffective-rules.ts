@@ -1,9 +1,9 @@
 // Tells an administrator which print rules cannot have an effect, and why.
-import type { Core } from "../../core.ts";
-import type { Rule, RuleBook } from "../../domain/limits/print-rule.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import type { IneffectiveRule } from "../../state/ineffective-rules.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import type { IneffectiveRule } from "#state/limits/ineffective-rules.ts";
+import { type Language, say } from "#words/index.ts";
 import type { RulesView } from "./routes/rules.ts";
 import { toOwnRulesView } from "./views.ts";
 

@@ -1,13 +1,13 @@
 // Saves quotas and access rights.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import { isEverybody, type QuotaOwner } from "../../domain/limits/quota.ts";
-import { badInput, notFound, refuse } from "../../domain/refusal.ts";
-import type { Call } from "../../http/handler.ts";
-import type { Outcome } from "../../state/commands.ts";
-import { everybodyQuotaFrom, neverRightsFrom } from "../../state/feature-levels.ts";
-import { findPrinterGroup } from "../printers/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import { isEverybody, type QuotaOwner } from "#domain/limits/quota.ts";
+import { badInput, notFound, refuse } from "#domain/refusal.ts";
+import { findPrinterGroup } from "#features/printers/index.ts";
+import type { Call } from "#http/handler.ts";
+import type { Outcome } from "#state/commands.ts";
+import { everybodyQuotaFrom, neverRightsFrom } from "#state/feature-levels.ts";
 import { zoneOf } from "./quota-owner-lookup.ts";
 import type { quotaRoutes } from "./routes/quotas.ts";
 import type { rightRoutes } from "./routes/rights.ts";

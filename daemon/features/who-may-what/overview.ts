@@ -1,19 +1,19 @@
 // Converts the overview of groups, and the people who are exceptions to it, to the form that the API returns.
-import type { Core } from "../../core.ts";
-import type { PrinterFunction } from "../../domain/limits/access-right.ts";
-import { defined } from "../../domain/defined.ts";
-import { createToldBelowTest, type GroupCard } from "../../domain/limits/group-overview.ts";
-import { countPeople, countPeopleBy, type Members, tallyDetails } from "../../domain/limits/group-tally.ts";
-import { pricesAt } from "../../domain/jobs/price.ts";
-import { budgetOwnerOf, toBudgetName } from "../../domain/limits/purse.ts";
-import { foldForSearch } from "../../domain/search-text.ts";
-import { markIfShared } from "../../http/operator-scope.ts";
-import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { pricesAt } from "#domain/jobs/charges/price.ts";
+import type { PrinterFunction } from "#domain/limits/access-right.ts";
+import { createToldBelowTest, type GroupCard } from "#domain/limits/group-overview.ts";
+import { countPeople, countPeopleBy, type Members, tallyDetails } from "#domain/limits/group-tally.ts";
+import { budgetOwnerOf, toBudgetName } from "#domain/limits/purse.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { describeBudgets } from "#http/budget-standings.ts";
+import { markIfShared } from "#http/operator-scope.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { toPayerView } from "./payer-setup.ts";
 import { withVisiblePrinters } from "./rights-row.ts";
 import type { ExceptionsQuery, ExceptionsView, OverviewQuery, OverviewView } from "./routes/overview.ts";
 import { toQuotaView, toRightsRow, toRulesView } from "./views.ts";
-import { describeBudgets } from "../../http/budget-standings.ts";
 
 const maxDisagreements = 10;
 const maxNamedMembers = 200;

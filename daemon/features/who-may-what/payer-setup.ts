@@ -1,12 +1,12 @@
 // Saves who pays for a group or a person, and shows it as the API does.
-import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { OwnedPayerSetting, PayerOwner } from "../../domain/limits/purse.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { Call } from "../../http/handler.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { OwnedPayerSetting, PayerOwner } from "#domain/limits/purse.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { withUser } from "#http/find-user.ts";
+import type { Call } from "#http/handler.ts";
 import type { PayerView, PursesView, payerRoutes } from "./routes/payers.ts";
 
 export function toPayerView({ accounting }: Core, setting: OwnedPayerSetting): PayerView {

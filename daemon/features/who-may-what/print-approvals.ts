@@ -1,14 +1,14 @@
 // Asks for the approval of one's own print, and lists the prints that a person may approve.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import { isLabelledConfidential, type Job } from "../../domain/jobs/job.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { isWithinReach } from "../../domain/access/role-permissions.ts";
-import type { User } from "../../domain/people/user.ts";
-import { findReach } from "../../http/operator-scope.ts";
-import { printerDisplayName } from "../../http/printer-titles.ts";
-import { type ApprovalRequest, requestApproval } from "../../printing/jobs/approval-request.ts";
-import type { OpenRequest } from "../../state/queries/limits/print-approvals.ts";
+import type { Core } from "#core.ts";
+import { isWithinReach } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { isLabelledConfidential, type Job } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { findReach } from "#http/operator-scope.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import { type ApprovalRequest, requestApproval } from "#printing/jobs/approval-request.ts";
+import type { OpenRequest } from "#state/queries/limits/print-approvals.ts";
 import type { OpenPrintApproval, PrintToApprove } from "./routes/print-approvals.ts";
 
 /** Sends the requests for a job of `me`, or of somebody who lets them release it. */

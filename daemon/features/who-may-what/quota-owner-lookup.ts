@@ -1,9 +1,9 @@
 // Finds the owner and the time zone of a quota.
-import type { Core } from "../../core.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { QuotaOwner } from "../../domain/limits/quota.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { withUser } from "../../http/find-user.ts";
+import type { Core } from "#core.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { withUser } from "#http/find-user.ts";
 
 /**
  * Runs `act` on the owner of a quota. If the owner is a user, the login that the API uses is first converted

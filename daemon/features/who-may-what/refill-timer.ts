@@ -1,10 +1,10 @@
 // Books the refills of budgets on a timer, so that the ledger has them even if nobody prints. The same timer
 // merges the members that older boxes listed for the budgets of activities.
-import type { Core } from "../../core.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import { optionalActivitiesFrom } from "../../state/feature-levels.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { optionalActivitiesFrom } from "#state/feature-levels.ts";
 
 const checkIntervalMs = 10 * 60_000;
 

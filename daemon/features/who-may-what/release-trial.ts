@@ -1,19 +1,14 @@
 // Tries the release of a made-up document, and puts the answer into sentences.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Quote } from "../../domain/jobs/price.ts";
-import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
-import {
-  type Explanation,
-  type ReleaseStep,
-  stepTopics,
-  toRefusedStep,
-} from "../../domain/jobs/release-step.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Call } from "../../http/handler.ts";
-import { type Language, say } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { costSentence, stepSentence, waySentence } from "../../words/release-steps.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { type Explanation, type ReleaseStep, stepTopics, toRefusedStep } from "#domain/jobs/release-step.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
+import { type Language, say } from "#words/index.ts";
+import { costSentence, stepSentence, waySentence } from "#words/printing/release-steps.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import type { TrialView, trialRoutes } from "./routes/trial.ts";
 
 type TrialRequest = Call<(typeof trialRoutes)["POST /api/v1/limits/trial"]>["body"];

@@ -1,8 +1,8 @@
 // Reads a row of the API's access rights, in which a `never` is a `false` that is also listed apart.
-import type { Core } from "../../core.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { GroupRights, PrinterFunction, Ticks } from "../../domain/limits/access-right.ts";
-import { entryOf } from "../../domain/people/group-nesting.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { GroupRights, PrinterFunction, Ticks } from "#domain/limits/access-right.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
 import type { RightsRow } from "./routes/rights.ts";
 
 const withNever = (ticks: Ticks, never: readonly PrinterFunction[] = []): Ticks => ({

@@ -1,13 +1,13 @@
 // Sends the mails that print rules ask for, one for each matching print. Only the box that prints the job
 // sends them.
-import type { Core } from "../../core.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Rule } from "../../domain/limits/print-rule.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import { printerDisplayName } from "../../http/printer-titles.ts";
-import type { Mail } from "../../runtime/mail/smtp.ts";
-import { formatMoney } from "../../words/format.ts";
-import { languageOf, say } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { formatMoney } from "#words/format.ts";
+import { languageOf, say } from "#words/index.ts";
 
 /**
  * How many released jobs the box remembers having sent a print rule's mail for. They are remembered so that a

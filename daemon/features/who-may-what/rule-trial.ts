@@ -1,10 +1,10 @@
 // Tries a print rule on the jobs of the last thirty days.
-import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Rule } from "../../domain/limits/print-rule.ts";
-import { findNameByLogin } from "../../http/person-names.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { Language } from "../../words/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { findNameByLogin } from "#http/person-names.ts";
+import type { HandlerAnswer } from "#http/route.ts";
+import type { Language } from "#words/index.ts";
 import { toIneffectiveField } from "./ineffective-rules.ts";
 import type { ruleRoutes } from "./routes/rules.ts";
 

@@ -1,29 +1,23 @@
 // Converts quotas, access rights and print rules to the form that the API returns.
-import type { Core } from "../../core.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
 import {
   type GroupRights,
   listTicks,
   type PrinterFunction,
   printerFunctions,
   type Ticks,
-} from "../../domain/limits/access-right.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { RuleBook } from "../../domain/limits/print-rule.ts";
-import {
-  type Quota,
-  type QuotaLine,
-  type QuotaOwner,
-  quotaUnits,
-  spanAt,
-} from "../../domain/limits/quota.ts";
-import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
-import type { Language } from "../../words/index.ts";
+} from "#domain/limits/access-right.ts";
+import type { RuleBook } from "#domain/limits/print-rule.ts";
+import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "#domain/limits/quota.ts";
+import { byNameOf, findNameByLogin } from "#http/person-names.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
 import type { RightsRow } from "./routes/rights.ts";
 import type { RulesView } from "./routes/rules.ts";
 import type { LimitsContext } from "./service.ts";
-import { mapInTurns } from "../../runtime/event-loop.ts";
 
 const toDisplayOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
   kind,

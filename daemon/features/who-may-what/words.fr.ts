@@ -1,7 +1,6 @@
 // French texts for quotas, access rights and print rules.
 
-import type { Translation } from "../../words/shape.ts";
-import type { limits as english } from "./words.en.ts";
+import type { Translation } from "#words/shape.ts";
 import { budgets } from "./words/budgets.fr.ts";
 import { explanations } from "./words/explanations.fr.ts";
 import { offeredPages } from "./words/offered-pages.fr.ts";
@@ -9,6 +8,7 @@ import { printApprovals } from "./words/print-approvals.fr.ts";
 import { ruleSentences } from "./words/rule-sentences.fr.ts";
 import { watermarks } from "./words/watermarks.fr.ts";
 import { whoMayWhat } from "./words/who-may-what.fr.ts";
+import type { limits as english } from "./words.en.ts";
 
 export const limits: Translation<typeof english> = {
   ...budgets,

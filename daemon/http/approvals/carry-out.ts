@@ -1,10 +1,10 @@
 // Handles API requests that were held back because they need a second administrator's approval (the code
 // calls them large acts). Executes those that were approved, and deletes those that were refused or have
 // expired.
-import type { Core } from "../../core.ts";
-import { isAwaitingApproval, type LargeAct } from "../../domain/access/approval.ts";
-import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Core } from "#core.ts";
+import { isAwaitingApproval, type LargeAct } from "#domain/access/approval.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Browser } from "../cookies-and-csrf.ts";
 import { type Call, type HandlerTable, toEndpoint } from "../handler.ts";
 import type { Route } from "../route.ts";

@@ -4,13 +4,13 @@ import { hash } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { Core } from "../../core.ts";
-import { approvalTimeoutMs, type LargeAct } from "../../domain/access/approval.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Permission } from "../../domain/access/role-permissions.ts";
-import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
-import { uuidv7 } from "../../runtime/random.ts";
+import type { Core } from "#core.ts";
+import { approvalTimeoutMs, type LargeAct } from "#domain/access/approval.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { Call } from "../handler.ts";
 import { type Route, requiredPermission } from "../route.ts";
 import type { ActSize } from "./request-size.ts";
@@ -113,7 +113,7 @@ export async function holdRequest(core: Core, request: HeldRequest, size: ActSiz
   submittingActs.add(id);
   try {
     await makeDirectory(approvalsDirectory(core));
-    await replaceFile(actFilePath(core, id), core.secrets.seal(text));
+    await replaceFile(actFilePath(core, id), core.secrets.encrypt(text));
     return (await askApproval(core, request, id, size)) ?? refuse("approval-needed");
   } finally {
     submittingActs.delete(id);
@@ -174,7 +174,7 @@ export async function loadStoredAct(
   act: string,
 ): Promise<StoredAct | undefined> {
   const sealed = await readFile(actFilePath(context, act), "utf8").catch(() => "");
-  const text = context.secrets.unseal(sealed);
+  const text = context.secrets.decrypt(sealed);
   if (text === undefined) return undefined;
   const { call, list, ...rest } = JSON.parse(text) as StoredAct & { readonly list?: string };
   return {

@@ -1,8 +1,8 @@
 // Checks, just before an approved request is carried out, that it is still what the approver was shown.
-import type { Core } from "../../core.ts";
-import { isOverLimit, type LargeAct } from "../../domain/access/approval.ts";
-import { money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { isOverLimit, type LargeAct } from "#domain/access/approval.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withUser } from "../find-user.ts";
 import type { PathParams } from "../route.ts";
 import type { StoredAct } from "./hold-back.ts";

@@ -1,17 +1,17 @@
 // How much a request affects, such as the number of people and the amount of money. The approval rule uses
 // this to decide whether a second administrator must approve the request.
 
-import type { Core } from "../../core.ts";
-import type { LargeAct } from "../../domain/access/approval.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { sumAll } from "../../domain/sum.ts";
+import type { Core } from "#core.ts";
+import type { LargeAct } from "#domain/access/approval.ts";
+import { defined } from "#domain/defined.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { sumAll } from "#domain/sum.ts";
 
 export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule" | "subject"> {
   /** The request lets somebody print without credit, which is more than any amount. */
   readonly unlimited?: true;
-  /** The request needs a fresh proof whatever its amount. */
+  /** The request needs re-authentication whatever its amount. */
   readonly needsProof?: true;
 }
 

@@ -1,6 +1,7 @@
 // Schema of the flag that goes with a price whose colour pages could not be checked.
-import { note } from "../route.ts";
+
 import { z } from "zod";
+import { note } from "../route.ts";
 
 export const colorEstimated = z
   .literal(true)

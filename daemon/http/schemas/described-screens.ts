@@ -1,12 +1,10 @@
 // The schema of a kiosk's screens, for the OpenAPI description.
 import { z } from "zod";
-import { layouts } from "../../domain/jobs/document.ts";
-import { finishings } from "../../domain/jobs/finishings.ts";
-import { omittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
-import { noticeEvents } from "../../domain/reports/user-notification.ts";
-import { offerView } from "./offered-pages.ts";
-import { moneyOut, optionName, purse, purseStanding, time, usableAmount } from "./shapes.ts";
-import { sizeOutcomes } from "../../domain/jobs/size-change.ts";
+import { layouts } from "#domain/jobs/document.ts";
+import { finishings } from "#domain/jobs/options/finishings.ts";
+import { omittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import { sizeOutcomes } from "#domain/jobs/paper/size-change.ts";
+import { noticeEvents } from "#domain/reports/user-notification.ts";
 import {
   facts,
   optionalFlag,
@@ -15,6 +13,8 @@ import {
   optionalString,
   refusal,
 } from "./described-fields.ts";
+import { offerView } from "./offered-pages.ts";
+import { moneyOut, optionName, purse, purseStanding, time, usableAmount } from "./shapes.ts";
 import { coinValues, copyingScreen, copyOffer, receiptScreen } from "./walk-up-screens.ts";
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);

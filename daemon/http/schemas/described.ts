@@ -1,12 +1,12 @@
 // Schemas of ledger rows and kiosk screens. They are used only in the OpenAPI description, and responses are
 // not validated against them.
 import { z } from "zod";
-import { alertCauses } from "../../domain/reports/alert.ts";
+import { paymentMeans } from "#domain/money/movement.ts";
+import { closingSpans, tillActs } from "#domain/money/till.ts";
+import { alertCauses } from "#domain/reports/alert.ts";
 import { optionalFlag, optionalInt, optionalMoney, optionalString, refusal } from "./described-fields.ts";
 import { describedScreen } from "./described-screens.ts";
 import { meterReading } from "./meter-reading.ts";
-import { paymentMeans } from "../../domain/money/movement.ts";
-import { closingSpans, tillActs } from "../../domain/money/till.ts";
 import { offeredUse } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, time } from "./shapes.ts";

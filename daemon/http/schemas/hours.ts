@@ -1,6 +1,6 @@
 // The schema of time ranges on chosen days of the week. Rules and the opening hours of printers use it.
 import { z } from "zod";
-import { timePattern } from "../../domain/limits/opening-hours.ts";
+import { timePattern } from "#domain/limits/opening-hours.ts";
 
 const timeOfDay = z.string().regex(timePattern);
 export const hours = z.strictObject({

@@ -1,6 +1,6 @@
 // Schemas of the pages that quotas offer, in quotes and in ended jobs.
 import { z } from "zod";
-import { beyondQuotaChoices } from "../../domain/limits/quota.ts";
+import { beyondQuotaChoices } from "#domain/limits/quota.ts";
 import { moneyOut } from "./shapes.ts";
 
 /** The offered sides, their sheets, those of them in colour, and their value at list price. */

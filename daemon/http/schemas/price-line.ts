@@ -1,7 +1,7 @@
 // Schema of one line in the breakdown of a charge, as users and administrators see it.
 import { z } from "zod";
-import { finishKinds } from "../../domain/jobs/finishings.ts";
-import { largeFormatMeasures } from "../../domain/jobs/size-price.ts";
+import { largeFormatMeasures } from "#domain/jobs/charges/size-price.ts";
+import { finishKinds } from "#domain/jobs/options/finishings.ts";
 import { note } from "../route.ts";
 import { moneyOut } from "./shapes.ts";
 

@@ -1,9 +1,9 @@
 // Schemas that several routes share. Their length limits bound what one request can store, and the domain
 // validates the rest.
 import { z } from "zod";
-import { minPasswordLength } from "../../domain/access/password-length.ts";
-import { defined } from "../../domain/defined.ts";
-import { maxOwnGroups } from "../../domain/people/group-nesting.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
+import { spans } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type JobId,
   namePattern,
@@ -11,15 +11,15 @@ import {
   type PrinterName,
   type QueueName,
   type TerminalName,
-} from "../../domain/ids.ts";
-import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "../../domain/people/login.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { optionNames } from "../../domain/jobs/option-choices.ts";
-import type { Purse } from "../../domain/limits/purse.ts";
-import { normalizeWatermarkNumber, watermarkNumberPattern } from "../../domain/jobs/watermark.ts";
+} from "#domain/ids.ts";
+import { optionNames } from "#domain/jobs/options/option-choices.ts";
+import { normalizeWatermarkNumber, watermarkNumberPattern } from "#domain/jobs/watermark.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { usableReasons } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { maxOwnGroups } from "#domain/people/group-nesting.ts";
+import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "#domain/people/login.ts";
 import { note } from "../route.ts";
-import { spans } from "../../domain/calendar.ts";
-import { usableReasons } from "../../domain/money/account.ts";
 
 /**
  * The length limit of free text. It is longer than any real name or reason, but short enough for one line of

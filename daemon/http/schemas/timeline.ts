@@ -1,8 +1,8 @@
 // Schema of one entry in a person's timeline.
 import { z } from "zod";
-import { adjustmentPurposes, unpaidOrigins } from "../../domain/money/credit-origin.ts";
-import { copierServices } from "../../domain/printers/copier.ts";
-import { timelineStates } from "../../domain/money/ledger.ts";
+import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
+import { timelineStates } from "#domain/money/ledger.ts";
+import { copierServices } from "#domain/printers/copier.ts";
 import { moneyOut, time } from "./shapes.ts";
 
 export const timelineState = z.enum(timelineStates);

@@ -1,10 +1,10 @@
 // Checks HTTP Basic credentials received over TLS. A password check takes a third of a second, so a
 // successful one is cached per connection for a while.
 import type { Socket } from "node:net";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { decodeText } from "../../runtime/text.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { decodeText } from "#runtime/text.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
 /**

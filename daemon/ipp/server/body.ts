@@ -1,9 +1,9 @@
 // Reads the body of one HTTP request and drops clients that are too slow or have vanished. If the reader
 // stops early, the connection stays open for the response.
 import type { IncomingMessage } from "node:http";
-import type { Clock } from "../../runtime/clock.ts";
-import { freeBuffer } from "../../runtime/memory.ts";
-import { type PaceLimits, SenderPace } from "../../runtime/sender-pace.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { freeBuffer } from "#runtime/memory.ts";
+import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
 
 export interface DrainLimits {
   readonly withinMs: number;

@@ -1,13 +1,13 @@
 // Says who makes an IPP request: as the sender of a new job, as a caller, and in the log.
-import { defined } from "../../domain/defined.ts";
-import type { Job, Sender } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
+import { defined } from "#domain/defined.ts";
+import type { Job, Sender } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
 import { type Caller, type CallerLookup, mayCallerAccessJob } from "./caller-job-access.ts";
 import type { PrintService } from "./print-service-interface.ts";
 import type { Call } from "./request-validation.ts";
-import { identifySender } from "../../printing/jobs/job-sender.ts";
-import { operations } from "../../ipp-protocol/codes.ts";
 
 /** The sender of the job that a request submits. `payer` is the user whom the client asks to charge. */
 export function senderOfCall(

@@ -1,9 +1,9 @@
 // Identifies IPP callers and decides which jobs they may see and change.
 
-import type { UserId } from "../../domain/ids.ts";
-import { isUnowned, type Job } from "../../domain/jobs/job.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isUnowned, type Job } from "#domain/jobs/job.ts";
+import { readName, trustsNamesFrom } from "#printing/jobs/job-sender.ts";
 import type { PrintService } from "./print-service-interface.ts";
-import { readName, trustsNamesFrom } from "../../printing/jobs/job-sender.ts";
 
 export interface Caller {
   readonly address: string;

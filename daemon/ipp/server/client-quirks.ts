@@ -1,9 +1,9 @@
 // Adapts job states and IPP statuses to clients' quirks. Some clients do not send a user's next job until the
 // previous one has ended. Such clients are told that a held job is `completed`, and keep getting that state
 // for the job afterwards.
-import { isEnded, type JobState } from "../../domain/jobs/job.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { operations, statuses } from "../../ipp-protocol/codes.ts";
+import { isEnded, type JobState } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { JobView } from "./print-service-interface.ts";
 
 interface ClientQuirk {

@@ -2,8 +2,8 @@
 // sends it. Decompression stops with an error if the size or the compression ratio is too high.
 import { pipeline, Readable, type Transform } from "node:stream";
 import { createGunzip, createInflate, createInflateRaw } from "node:zlib";
-import { statuses } from "../../ipp-protocol/codes.ts";
-import { peek } from "../../printing/documents/document-stream.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { peek } from "#printing/documents/document-stream.ts";
 import { DocumentError } from "./responses.ts";
 
 export const compressions = ["none", "gzip", "deflate"] as const;

@@ -1,7 +1,7 @@
 // Builds a queue's DNS-SD announcement for printer discovery (Bonjour Printing Specification 1.2.1, RFC
 // 6763). It summarises the response to Get-Printer-Attributes. Pure.
-import { defined } from "../../domain/defined.ts";
-import { officeFormats, xpsFormat } from "../../domain/jobs/document.ts";
+import { defined } from "#domain/defined.ts";
+import { officeFormats, xpsFormat } from "#domain/jobs/document.ts";
 import { derivePrinterUuid, deviceCommands } from "./printer/identity.ts";
 import { listUrfValues } from "./printer/raster.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";

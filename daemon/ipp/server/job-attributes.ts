@@ -1,9 +1,9 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
-import { impressionsInCopy } from "../../domain/jobs/document.ts";
-import { finishesOf } from "../../domain/jobs/finishings.ts";
-import { isEnded } from "../../domain/jobs/job.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
+import { impressionsInCopy } from "#domain/jobs/document.ts";
+import { isEnded } from "#domain/jobs/job.ts";
+import { finishesOf } from "#domain/jobs/options/finishings.ts";
+import type { Queue } from "#domain/printers/printing.ts";
 import {
   dateTime,
   enumeration,
@@ -16,15 +16,15 @@ import {
   setOf,
   text,
   uri,
-} from "../../ipp-protocol/build.ts";
-import { jobStates } from "../../ipp-protocol/codes.ts";
-import { collationKeywords, finishingNumbers, orientationNumber } from "../../ipp-protocol/finishings.ts";
-import { jobMediaCol, keywordOrName } from "../../ipp-protocol/media.ts";
-import { type Attribute, type Group, tags } from "../../ipp-protocol/message.ts";
-import { questionSentence } from "../../words/messages.ts";
-import { type ClientJobState, stateForClient } from "./client-quirks.ts";
-import { titleForClients } from "./caller-job-access.ts";
+} from "#ipp-protocol/build.ts";
+import { jobStates } from "#ipp-protocol/codes.ts";
+import { collationKeywords, finishingNumbers, orientationNumber } from "#ipp-protocol/finishings.ts";
+import { jobMediaCol, keywordOrName } from "#ipp-protocol/media.ts";
+import { type Attribute, type Group, tags } from "#ipp-protocol/message.ts";
+import { questionSentence } from "#words/messages.ts";
 import { mayAccessJob } from "./call-identity.ts";
+import { titleForClients } from "./caller-job-access.ts";
+import { type ClientJobState, stateForClient } from "./client-quirks.ts";
 import { holdKeywordOf } from "./job-template-reader.ts";
 import type { JobView } from "./print-service-interface.ts";
 import type { Call, IppContext } from "./request-validation.ts";

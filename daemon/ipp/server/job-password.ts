@@ -2,10 +2,10 @@
 // hash of the PIN instead of the PIN itself. The box hashes a plain PIN too, so that both forms give the same
 // value.
 import { createHash } from "node:crypto";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { findAttribute, outOfBand, textOf } from "../../ipp-protocol/build.ts";
-import { statuses } from "../../ipp-protocol/codes.ts";
-import { type Group, tags } from "../../ipp-protocol/message.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { findAttribute, outOfBand, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Group, tags } from "#ipp-protocol/message.ts";
 import { type IppResponse, translated, unsupportedResponse } from "./responses.ts";
 
 export const passwordEncryptions = ["none", "sha2-256"] as const;

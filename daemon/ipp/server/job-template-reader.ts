@@ -1,13 +1,13 @@
 // Reads IPP job template attributes into a ticket (the job's print options). Attributes that the queue cannot
 // honour are reported to the client as unsupported, never silently dropped.
-import type { Quality, Sides, Ticket } from "../../domain/jobs/document.ts";
-import { bindsSheets, finishesOf } from "../../domain/jobs/finishings.ts";
-import { type HoldPeriod, holdPeriods } from "../../domain/jobs/hold-until.ts";
-import { withOptionValues } from "../../domain/jobs/option-choices.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { keyword, outOfBand, textOf } from "../../ipp-protocol/build.ts";
-import { collationKeywords } from "../../ipp-protocol/finishings.ts";
-import { type Attribute, type Range, type Resolution, tags, type Value } from "../../ipp-protocol/message.ts";
+import type { Quality, Sides, Ticket } from "#domain/jobs/document.ts";
+import { type HoldPeriod, holdPeriods } from "#domain/jobs/hold-until.ts";
+import { bindsSheets, finishesOf } from "#domain/jobs/options/finishings.ts";
+import { withOptionValues } from "#domain/jobs/options/option-choices.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { keyword, outOfBand, textOf } from "#ipp-protocol/build.ts";
+import { collationKeywords } from "#ipp-protocol/finishings.ts";
+import { type Attribute, type Range, type Resolution, tags, type Value } from "#ipp-protocol/message.ts";
 import { findOfferedMedia, type OptionChange, optionReaders } from "./option-readers.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";
 import { stripControlCharacters } from "./request-validation.ts";

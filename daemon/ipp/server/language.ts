@@ -1,6 +1,6 @@
 // Chooses the language of an IPP response (RFC 8011 §4.1.4.1).
-import { allLanguages, type Language, languages, stripRegion } from "../../words/languages.ts";
-import { listOfferedLanguages, type Place } from "../../words/offered-languages.ts";
+import { allLanguages, type Language, languages, stripRegion } from "#words/languages.ts";
+import { listOfferedLanguages, type Place } from "#words/offered-languages.ts";
 
 /** The languages that a box writes. The first is the place's own, `natural-language-configured`. */
 export type IppLanguages = readonly [Language, ...Language[]];

@@ -1,11 +1,11 @@
 // Dispatches an IPP request to its operation. Unknown operations are refused before the rest of the request
 // is validated.
-import { networkAllows } from "../../domain/access/place-networks.ts";
-import { isAdministrator } from "../../domain/people/user.ts";
-import { numberOf } from "../../ipp-protocol/build.ts";
-import { operations, statuses } from "../../ipp-protocol/codes.ts";
-import type { Message } from "../../ipp-protocol/message.ts";
-import { trustsNamesFrom } from "../../printing/jobs/job-sender.ts";
+import { networkAllows } from "#domain/access/place-networks.ts";
+import { isAdministrator } from "#domain/people/user.ts";
+import { numberOf } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import type { Message } from "#ipp-protocol/message.ts";
+import { trustsNamesFrom } from "#printing/jobs/job-sender.ts";
 import {
   cancelJob,
   cancelJobs,

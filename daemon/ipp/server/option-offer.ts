@@ -1,15 +1,15 @@
 // The trays, paper types, bins, finishes and other options that a queue announces: those that any of its
 // printers has.
-import type { Ticket } from "../../domain/jobs/document.ts";
-import { type Finish, finishesOf } from "../../domain/jobs/finishings.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { type Finish, finishesOf } from "#domain/jobs/options/finishings.ts";
 import {
   listOfferedFinishes,
   listOfferedValues,
   type OptionName,
   optionValue,
   unsetValue,
-} from "../../domain/jobs/option-choices.ts";
-import { type LoadedTray, type OptionCapabilities, plainPaper } from "../../domain/jobs/print-options.ts";
+} from "#domain/jobs/options/option-choices.ts";
+import { type LoadedTray, type OptionCapabilities, plainPaper } from "#domain/jobs/options/print-options.ts";
 
 /**
  * The print options that a queue offers. The arrays leave out the neutral values (`auto`, plain paper,

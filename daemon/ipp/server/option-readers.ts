@@ -1,20 +1,21 @@
 // Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of
 // copies.
-import { findCustomSize } from "../../domain/jobs/custom-sizes.ts";
-import type { Ticket } from "../../domain/jobs/document.ts";
-import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/jobs/finishings.ts";
-import type { OptionValues } from "../../domain/jobs/option-choices.ts";
-import { isSizeLimit, type Millimetres, millimetresInName } from "../../domain/jobs/paper-size.ts";
-import { orientations, plainPaper } from "../../domain/jobs/print-options.ts";
-import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
+
+import type { Ticket } from "#domain/jobs/document.ts";
+import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "#domain/jobs/options/finishings.ts";
+import type { OptionValues } from "#domain/jobs/options/option-choices.ts";
+import { orientations, plainPaper } from "#domain/jobs/options/print-options.ts";
+import { findCustomSize } from "#domain/jobs/paper/custom-sizes.ts";
+import { isSizeLimit, type Millimetres, millimetresInName } from "#domain/jobs/paper/paper-size.ts";
+import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "#ipp-protocol/build.ts";
 import {
   collationKeywords,
   noFinishing,
   noOrientation,
   orientationNumber,
-} from "../../ipp-protocol/finishings.ts";
-import { mediaByName, mediaBySize } from "../../ipp-protocol/media.ts";
-import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
+} from "#ipp-protocol/finishings.ts";
+import { mediaByName, mediaBySize } from "#ipp-protocol/media.ts";
+import { type Attribute, tags, type Value } from "#ipp-protocol/message.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";
 
 /**

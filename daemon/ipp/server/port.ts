@@ -8,10 +8,10 @@ import {
 } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { tlsHandshakeByte } from "../../runtime/client-hello.ts";
-import { acceptTls, type HandshakeParts, type Tls } from "../../runtime/tls.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { tlsHandshakeByte } from "#runtime/network/client-hello.ts";
+import { acceptTls, type HandshakeParts, type Tls } from "#runtime/network/tls.ts";
 
 interface PortOptions {
   readonly http: ServerOptions & { readonly headersTimeout: number };

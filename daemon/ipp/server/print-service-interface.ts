@@ -1,18 +1,18 @@
 // The interface through which the IPP server uses the rest of the box.
 // `daemon/features/jobs/listeners/ipp-print-adapter.ts` implements it on top of accounting, intake, release
 // and sign-in.
-import type { Accounting } from "../../accounting.ts";
-import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
-import type { HoldPeriod } from "../../domain/jobs/hold-until.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import type { Job, JobDocument, JobState } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Submission } from "../../printing/jobs/submission.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import type { Computers } from "../../printing/jobs/job-sender.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { DocumentFormat, Ticket } from "#domain/jobs/document.ts";
+import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
+import type { Job, JobDocument, JobState } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Computers } from "#printing/jobs/job-sender.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 
 /** A job submission, with the fields that only IPP has. */
 export interface IppSubmission extends Submission {

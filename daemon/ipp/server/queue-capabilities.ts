@@ -1,7 +1,6 @@
 // Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
 // Quoin can pass it on to at least one of those printers.
-import { type ConversionEngine, planPrint } from "../../domain/jobs/conversion-plan.ts";
-import { listSizeRanges, mergeSizeRanges, type SizeRange } from "../../domain/jobs/custom-sizes.ts";
+import { type ConversionEngine, planPrint } from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   maxTicketCopies,
@@ -11,16 +10,17 @@ import {
   type Quality,
   type Ticket,
   toPrintFormat,
-} from "../../domain/jobs/document.ts";
-import type { Capabilities, RasterKinds } from "../../domain/printers/printer-capabilities.ts";
-import type { Printer, Queue } from "../../domain/printers/printing.ts";
-import { defaultTicket } from "../../domain/printers/queue-defaults.ts";
-import { a4, type Media, unionOfMedia, letter } from "../../ipp-protocol/media.ts";
-import { printOptionsFrom } from "../../state/feature-levels.ts";
+} from "#domain/jobs/document.ts";
+import { listSizeRanges, mergeSizeRanges, type SizeRange } from "#domain/jobs/paper/custom-sizes.ts";
+import { usualPapers } from "#domain/jobs/paper/paper-size.ts";
+import type { Capabilities, RasterKinds } from "#domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { defaultTicket } from "#domain/printers/queue-defaults.ts";
+import { a4, letter, type Media, unionOfMedia } from "#ipp-protocol/media.ts";
+import { printOptionsFrom } from "#state/feature-levels.ts";
+import { placeUsage, usualPaper } from "#words/place-usage.ts";
 import { type OptionOffer, offerBasicOptions, offerOptions } from "./option-offer.ts";
 import type { PrintService } from "./print-service-interface.ts";
-import { placeUsage, usualPaper } from "../../words/place-usage.ts";
-import { usualPapers } from "../../domain/jobs/paper-size.ts";
 
 export interface QueueOffer {
   readonly queue: Queue;

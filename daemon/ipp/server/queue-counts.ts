@@ -1,7 +1,7 @@
 // Caches the job counts behind `queued-job-count` and `printer-state`. Every client asks for them before
 // every job, and counting many held jobs each time would be slow.
-import type { QueueName } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
 export interface QueueCount {

@@ -1,9 +1,9 @@
 // Computes a queue's `printer-state`. Only a queue that prints directly reports its printer as busy or
 // stopped. A pull queue holds jobs until their owners release them, so it accepts jobs whatever its printers
 // are doing. This matters because Android sends nothing to a busy printer and gives up after some minutes.
-import { isPrinterStalled } from "../../domain/printers/pool.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import { isPrinterStalled } from "#domain/printers/pool.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 
 export interface QueueState {
   readonly state: "idle" | "processing" | "stopped";

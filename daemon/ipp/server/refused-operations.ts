@@ -1,6 +1,7 @@
 // Records the IPP operations that are refused for want of a right.
-import { operations, statuses } from "../../ipp-protocol/codes.ts";
-import { WatchedRequest } from "../../access/refusal-events.ts";
+
+import { WatchedRequest } from "#access/refusal-events.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { Call, IppContext } from "./request-validation.ts";
 
 const reasonByStatus: ReadonlyMap<number, string> = new Map([

@@ -1,15 +1,15 @@
 // Validates a decoded IPP request and turns it into a `Call`. These are the checks that all operations share
 // (RFC 8011 §4.1), in the RFC's order.
-import { isLegacyCharset } from "../../domain/jobs/client-text.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import type { User } from "../../domain/people/user.ts";
-import { findAttribute, groupOf, groupsOf, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
-import { decodeDeclaredCharset } from "../../ipp-protocol/charset.ts";
-import { operations, statuses } from "../../ipp-protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
-import type { Language } from "../../words/index.ts";
+import { isLegacyCharset } from "#domain/jobs/client-text.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { findAttribute, groupOf, groupsOf, numberOf, plainText, textOf } from "#ipp-protocol/build.ts";
+import { decodeDeclaredCharset } from "#ipp-protocol/charset.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
+import type { Language } from "#words/index.ts";
 import type { UnpackLimits } from "./compression.ts";
 import { chooseIppLanguage, type IppLanguages } from "./language.ts";
 import type { Notify } from "./notify/notify.ts";

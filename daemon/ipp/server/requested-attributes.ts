@@ -1,7 +1,7 @@
 // Selects the attributes that a client asked for in `requested-attributes` (RFC 8011 §4.2.5.1). A value is
 // computed only when it is requested.
-import { findAttribute, textsOf } from "../../ipp-protocol/build.ts";
-import type { Attribute, Group } from "../../ipp-protocol/message.ts";
+import { findAttribute, textsOf } from "#ipp-protocol/build.ts";
+import type { Attribute, Group } from "#ipp-protocol/message.ts";
 
 /**
  * Declares one attribute: `kind` is the group it belongs to, and `build` computes it, returning undefined if

@@ -1,12 +1,12 @@
 // Builds the responses of IPP operations, and maps refusals, faults and broken documents to IPP statuses.
-import type { Refusal } from "../../domain/refusal.ts";
-import { attribute, charsetAndLanguage, findAttribute, group } from "../../ipp-protocol/build.ts";
-import { statuses } from "../../ipp-protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
-import { type Fault, isFault } from "../../runtime/faults.ts";
-import { type Key, type Language, say, type Values } from "../../words/index.ts";
-import { refusalIppStatus } from "../../words/refusals.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { attribute, charsetAndLanguage, findAttribute, group } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
+import { type Fault, isFault } from "#runtime/faults.ts";
+import { type Key, type Language, say, type Values } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { refusalIppStatus } from "#words/problems/refusals.ts";
 
 /** A sentence for people, in any language; or a plain string, in English, about a request that is malformed. */
 type Sentence = string | ((language: Language) => string);

@@ -1,31 +1,32 @@
 // The IPP listener: an HTTP/1.1 server that decodes requests, runs them and encodes the responses. A failing
 // request does not affect others.
-import { TLSSocket } from "node:tls";
+
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { unknownAddress } from "../../domain/access/network-address.ts";
-import { type ClientNetwork, networkAllows } from "../../domain/access/place-networks.ts";
-import { defined } from "../../domain/defined.ts";
-import type { User } from "../../domain/people/user.ts";
-import { textOf } from "../../ipp-protocol/build.ts";
-import { BadMessage, encode, MessageReader, maxRequestHeaderBytes } from "../../ipp-protocol/codec.ts";
-import { isSuccess } from "../../ipp-protocol/codes.ts";
-import type { Message } from "../../ipp-protocol/message.ts";
+import { TLSSocket } from "node:tls";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import { type ClientNetwork, networkAllows } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
+import { textOf } from "#ipp-protocol/build.ts";
+import { BadMessage, encode, MessageReader, maxRequestHeaderBytes } from "#ipp-protocol/codec.ts";
+import { isSuccess } from "#ipp-protocol/codes.ts";
+import type { Message } from "#ipp-protocol/message.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
 import {
   clientAddressOf,
   clientUsesTls,
   isReverseProxy,
   peerAddressOf,
   type ReverseProxies,
-} from "../../runtime/client-address.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { ConnectionLimiter } from "../../runtime/connection-limiter.ts";
-import type { ProxyWatch } from "../../runtime/proxy-watch.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
-import type { PaceLimits } from "../../runtime/sender-pace.ts";
-import type { Tls } from "../../runtime/tls.ts";
-import { languages } from "../../words/index.ts";
+} from "#runtime/network/client-address.ts";
+import { ConnectionLimiter } from "#runtime/network/connection-limiter.ts";
+import type { ProxyWatch } from "#runtime/network/proxy-watch.ts";
+import type { PaceLimits } from "#runtime/network/sender-pace.ts";
+import type { Tls } from "#runtime/network/tls.ts";
+import { languages } from "#words/index.ts";
 import { SignIns } from "./basic-authentication.ts";
 import { Body, ClientGone, type DrainLimits } from "./body.ts";
 import { statusForClient } from "./client-quirks.ts";

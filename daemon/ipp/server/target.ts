@@ -1,9 +1,9 @@
 // Finds the queue or job that a request addresses, from `printer-uri` or `job-uri`. The HTTP path is
 // unreliable: `lp -h box -d q` queries `/` and prints to `/ipp/print`.
-import { defined } from "../../domain/defined.ts";
-import { isName } from "../../domain/ids.ts";
-import { textOf } from "../../ipp-protocol/build.ts";
-import type { Group } from "../../ipp-protocol/message.ts";
+import { defined } from "#domain/defined.ts";
+import { isName } from "#domain/ids.ts";
+import { textOf } from "#ipp-protocol/build.ts";
+import type { Group } from "#ipp-protocol/message.ts";
 
 export interface IppTarget {
   /** The queue's name; undefined for the default queue. */

@@ -2,8 +2,8 @@
 // user's documents. No IPP attribute marks a banner, so a user could disguise any page as one. A page that
 // looks like a banner is therefore never printed, and the box prints its own cover sheet instead.
 import { constants, inflateSync } from "node:zlib";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import { type CoverMarking, coverMarkings, type Job } from "../../domain/jobs/job.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { type CoverMarking, coverMarkings, type Job } from "#domain/jobs/job.ts";
 import { type DocumentStream, peek, readAhead } from "./document-stream.ts";
 import { isSeparable, JoinedDocuments } from "./joined-documents.ts";
 

@@ -1,14 +1,14 @@
 // Queues work on documents for the processors, and then for memory. Large work and long work each have a lane, so
 // that neither takes the place of an everyday document.
-import { type BoundedQueueOptions, createBoundedQueue } from "../../runtime/bounded-queue.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { type BoundedQueueOptions, createBoundedQueue } from "#runtime/bounded-queue.ts";
+import { Fault } from "#runtime/faults.ts";
 import {
   chooseLane,
-  memoryTurns,
+  memoryQueue,
   type Need,
   type RepeatableWork,
   type Urgency,
-} from "../../runtime/memory-turns.ts";
+} from "#runtime/memory-queue.ts";
 
 interface DocumentQueueOptions extends BoundedQueueOptions {
   readonly urgency: Urgency;
@@ -16,7 +16,7 @@ interface DocumentQueueOptions extends BoundedQueueOptions {
 }
 
 export interface DocumentQueue {
-  /** Throws the Fault overloaded if the queue is full or closed, and out-of-memory as `MemoryTurns` does. */
+  /** Throws the Fault overloaded if the queue is full or closed, and out-of-memory as `MemoryQueue` does. */
   run<T>(need: Omit<Need, "urgency">, work: RepeatableWork<T>): Promise<T>;
   pause(): () => void;
   idle(): Promise<void>;
@@ -40,7 +40,7 @@ export function createDocumentQueue({
     run: ({ bytes, isLong, signal }, work) =>
       lanes[chooseLane({ bytes, isLong })].run(
         () =>
-          memoryTurns.run(
+          memoryQueue.run(
             {
               bytes,
               isLong,

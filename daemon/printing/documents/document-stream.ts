@@ -1,7 +1,7 @@
 // Helpers for document streams, which can be read only once. Stopping early leaves the stream open, because
 // destroying an HTTP request would also close the connection needed for the response.
-import type { Refusal } from "../../domain/refusal.ts";
-import { isFault } from "../../runtime/faults.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { isFault } from "#runtime/faults.ts";
 import type { SpoolFile } from "../spool/spool.ts";
 
 export type DocumentStream = AsyncIterable<Uint8Array>;

@@ -1,8 +1,8 @@
 // Detects a document's format when the client does not declare it: from its first bytes or, for an archive,
 // from its entries.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { detectUtf16 } from "./convert/text-encoding.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { detectUtf16 } from "./convert/text/text-encoding.ts";
 import { type DocumentStream, peek, type StreamStart } from "./document-stream.ts";
 import {
   type DocumentPiece,

@@ -1,6 +1,6 @@
 // Separates documents that arrive concatenated in one stream. A CUPS server sends a job's files and banner
 // pages back to back in one request. If several PDFs are joined like that, a PDF reader shows only the last.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
 import type { DocumentStream } from "./document-stream.ts";
 
 /** A pattern for the boundary between two documents. The match ends where the next document starts. */

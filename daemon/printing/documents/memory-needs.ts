@@ -1,9 +1,9 @@
 // Estimates the memory that work on a document takes, with its programs and its files in memory. The estimates only
 // decide what runs side by side: no document is refused for them.
-import type { ConversionSpec } from "../../domain/jobs/conversion-plan.ts";
-import { type DocumentFormat, officeFormats, xpsFormat } from "../../domain/jobs/document.ts";
-import { mebibyte } from "../../runtime/free-memory.ts";
-import { measureJpegCoefficients, readPictureSize } from "../../runtime/picture-size.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
+import { measureJpegCoefficients, readPictureSize } from "#runtime/formats/picture-size.ts";
+import { mebibyte } from "#runtime/free-memory.ts";
 import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;

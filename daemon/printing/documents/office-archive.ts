@@ -1,7 +1,7 @@
 // Recognises office and XPS documents in a ZIP archive by the names and contents of its entries, in any order
 // (APPNOTE 6.3 §4.3.7).
 import { constants, inflateRawSync } from "node:zlib";
-import { type DocumentFormat, xpsFormat } from "../../domain/jobs/document.ts";
+import { type DocumentFormat, xpsFormat } from "#domain/jobs/document.ts";
 
 const opendocument = "application/vnd.oasis.opendocument";
 const openxml = "application/vnd.openxmlformats-officedocument";

@@ -1,7 +1,7 @@
 // Writes small PDF files for the box's own prints: pages of the usual paper in a font every PDF reader has (ISO 32000-1
 // §9.6.2.2). They need no thread and no library, so a waiting printer gets them at once. Papers that people
 // download are made with `daemon/runtime/paper/pages.ts`.
-import { usualPaperPoints } from "../../words/place-usage.ts";
+import { usualPaperPoints } from "#words/place-usage.ts";
 
 interface SimplePdfOptions {
   /** Adds Helvetica Bold as `/B`. */

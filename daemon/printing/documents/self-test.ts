@@ -1,8 +1,8 @@
 // Runs one page through the document pipeline, without printing or recording it: inspects it, converts it for
 // a printer, and inspects the result.
-import type { ConversionSpec } from "../../domain/jobs/conversion-plan.ts";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import { isRefusal } from "../../domain/refusal.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { Conversion } from "./convert/conversion.ts";
 import type { Inspection } from "./inspect/inspector-pool.ts";
 import { writeSimplePdf } from "./plain-pdf.ts";

@@ -1,16 +1,16 @@
 // Prints a test page for an administrator. It is free of charge and has no job, reservation or ledger row;
 // only the log records who asked for it.
-import type { PrinterName, ReservationId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { type Capabilities, listUnsupportedFeatures } from "../../domain/printers/printer-capabilities.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { type Clock, dateOf } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import type { PrinterName, ReservationId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Capabilities, listUnsupportedFeatures } from "#domain/printers/printer-capabilities.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { type Clock, dateOf } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import type { Delivery } from "../jobs/delivery.ts";
 import type { PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
-import { toPdfString, writeSimplePdf, drawFrame } from "./plain-pdf.ts";
+import { drawFrame, toPdfString, writeSimplePdf } from "./plain-pdf.ts";
 
 export interface TestPageDeps {
   readonly delivery: Pick<Delivery, "runExclusive">;

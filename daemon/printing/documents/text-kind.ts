@@ -1,6 +1,6 @@
 // Recognises text files that are meant to be opened in a program, such as web pages and mails, so that users
 // do not pay to print their source.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
 
 /** The kind of program that displays the file properly and can print it. */
 export type ViewerKind = "browser" | "drawing" | "mail" | "program";

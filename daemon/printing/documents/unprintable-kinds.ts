@@ -1,5 +1,5 @@
 // Recognises the kinds of file that people send and that do not print, so that the refusal says what to do.
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { listEntryNames } from "./office-archive.ts";
 
 interface UnprintableKind {

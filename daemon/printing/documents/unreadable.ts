@@ -1,10 +1,10 @@
 // Counts held documents that cannot be decrypted, because the spool's key or their own file is damaged or
 // missing.
-import type { Accounting } from "../../accounting.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { isHeld } from "../../domain/jobs/job.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { Spool } from "../spool/spool.ts";
 
 interface UnreadableCounterDeps {

@@ -1,20 +1,20 @@
 // Processes a job after its client has been answered: records it in the replicated state, has its document
 // inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { type DocumentFormat, packFacts, toPrintFormat } from "../../domain/jobs/document.ts";
-import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { firstDocumentOf, type Job, type JobDocument, mayRetryInspection } from "../../domain/jobs/job.ts";
-import { answerDeadlineOf } from "../../domain/jobs/job-question.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isPool } from "../../domain/printers/pool.ts";
-import { approvedAt } from "../../domain/limits/print-approval.ts";
-import { isPaused, type Queue } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { documentLimitsFrom, keptPdfsFrom, questionsFrom } from "../../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, PrinterName } from "#domain/ids.ts";
+import { type DocumentFormat, packFacts, toPrintFormat } from "#domain/jobs/document.ts";
+import { firstDocumentOf, type Job, type JobDocument, mayRetryInspection } from "#domain/jobs/job.ts";
+import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
+import { approvedAt } from "#domain/limits/print-approval.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isPool } from "#domain/printers/pool.ts";
+import { isPaused, type Queue } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { documentLimitsFrom, keptPdfsFrom, questionsFrom } from "#state/feature-levels.ts";
 import { type HeaderAccount, HeaderAccountReader } from "../documents/driver-files/header-account.ts";
 import { type HeldDocument, streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";

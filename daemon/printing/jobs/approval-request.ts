@@ -1,11 +1,11 @@
 // Asks for the approval that a print rule demands. Every way of printing that is refused for want of it comes
 // here, so trying to print is what sends the request.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Ticket } from "../../domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 
 export interface ApprovalRequest {
   readonly job: JobId;

@@ -1,13 +1,13 @@
 // Decides whether a job prints without a card.
-import type { Accounting } from "../../accounting.ts";
-import { networkAllows } from "../../domain/access/place-networks.ts";
-import { isSentTwice } from "../../domain/jobs/duplicate-job.ts";
-import { isInHoldPeriod } from "../../domain/jobs/hold-until.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { approvedAt } from "../../domain/limits/print-approval.ts";
-import type { QueueMode } from "../../domain/printers/printing.ts";
-import { type Clock, localHourAndWeekday } from "../../runtime/clock.ts";
+import type { Accounting } from "#accounting.ts";
+import { networkAllows } from "#domain/access/place-networks.ts";
+import type { JobId } from "#domain/ids.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { isInHoldPeriod } from "#domain/jobs/hold-until.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { approvedAt } from "#domain/limits/print-approval.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
+import { type Clock, localHourAndWeekday } from "#runtime/clock.ts";
 
 export interface AutoPrintDeps {
   readonly accounting: Pick<Accounting, "query">;

@@ -1,9 +1,10 @@
-// Prints the one or two batches of a reservation (`daemon/domain/jobs/output-order.ts`). The second is sent only
+// Prints the one or two batches of a reservation (`daemon/domain/jobs/options/output-order.ts`). The second is sent only
 // after the printer has completed the first, whose report is then part of the delivery record.
-import { listBatches } from "../../domain/jobs/final-charge.ts";
-import type { ReservationId } from "../../domain/ids.ts";
-import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
+
+import type { ReservationId } from "#domain/ids.ts";
+import { listBatches } from "#domain/jobs/charges/final-charge.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 
 type OnProgress = (progress: Progress) => void;

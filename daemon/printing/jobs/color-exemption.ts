@@ -1,9 +1,9 @@
 // Says whether a job's owner may print in colour although a print rule changed the job to greyscale. They may
 // if one of their groups is allowed colour.
-import type { Accounting } from "../../accounting.ts";
-import { mayOverrideBlackRule } from "../../domain/limits/access-right.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
+import type { Accounting } from "#accounting.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { mayOverrideBlackRule } from "#domain/limits/access-right.ts";
 
 export function mayKeepColor(
   accounting: Pick<Accounting, "query">,

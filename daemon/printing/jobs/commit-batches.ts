@@ -1,5 +1,5 @@
 // Groups the commits of arriving jobs into batches, and holds back their inspection during a burst.
-import type { Clock } from "../../runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /**
  * Jobs that arrive within this time are committed to the state together. Each commit costs two disk flushes,

@@ -1,12 +1,12 @@
 // Prints more copies than a printer supports in one job, by sending several printer jobs (rounds) one after
 // the other. The printer's reports for the rounds are merged into one.
 
-import type { Ticket } from "../../domain/jobs/document.ts";
-import { maxCopiesOf, trustedCapabilities } from "../../domain/printers/format-support.ts";
-import type { ReservationId } from "../../domain/ids.ts";
-import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import type { Printer } from "../../domain/printers/printing.ts";
-import { isFault } from "../../runtime/faults.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { maxCopiesOf, trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { isFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
 
 /**

@@ -1,15 +1,15 @@
 // Prints a cover sheet with owner and title before a document, for shared output trays
 // (`job-sheets=standard`). The cover sheet is a separate print and is free. To prevent abuse, a user gets no
 // further cover sheet until document pages have printed after the previous one.
-import type { Accounting } from "../../accounting.ts";
-import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { printerFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { formatMoment } from "../../words/format.ts";
-import type { Language } from "../../words/index.ts";
-import { toPdfString, writeSimplePdf, drawFrame } from "../documents/plain-pdf.ts";
+import type { Accounting } from "#accounting.ts";
+import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { formatMoment } from "#words/format.ts";
+import type { Language } from "#words/index.ts";
+import { drawFrame, toPdfString, writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { PrinterDevice } from "../printers/drivers/driver-interface.ts";
 
 export interface CoverSheetDeps {

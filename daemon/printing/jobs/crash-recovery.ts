@@ -2,20 +2,20 @@
 // written to disk before a job is sent to a printer. If a job has no such record, nothing was sent, so its
 // reservation is voided. If it has one, the document is never resent. Instead the printer is asked what it
 // printed. Pages proven to have printed are charged, and the rest is listed for an administrator.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { money, zero } from "../../domain/money/money.ts";
-import { type Evidence, type Stop, withStop } from "../../domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import { totalAmount } from "../../domain/sum.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/decide/jobs/settle.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
+import { type Evidence, type Stop, withStop } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 import type { Releases } from "./release.ts";
 import { ReservationClosed } from "./settlements.ts";

@@ -3,15 +3,15 @@
 // (`Evidence`). The policy is in `daemon/printing/jobs/stopped-print-policy.ts`, the drivers in
 // `daemon/printing/printers/drivers/`.
 
-import { defined } from "../../domain/defined.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { type Evidence, judgeEvidence } from "../../domain/jobs/page-count-evidence.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { printerFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { type Evidence, judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type {
   JobWatcher,
   PrinterDevice,

@@ -1,6 +1,6 @@
 // Keeps the documents of one client job in order. The box treats each as a separate job, and a small one
 // could otherwise overtake a large one during inspection and conversion.
-import { firstDocumentOf, type Job } from "../../domain/jobs/job.ts";
+import { firstDocumentOf, type Job } from "#domain/jobs/job.ts";
 
 type OrderedJob = Pick<Job, "id" | "number" | "partOf" | "printer">;
 

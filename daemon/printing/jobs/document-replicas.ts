@@ -2,17 +2,17 @@
 // encrypts its copy with its own key. Copies are made in the background, only at the boxes named in the
 // settings, and are destroyed when their job ends. `test/models/hand-over.ts` models which box is allowed to
 // print a document.
-import type { Accounting } from "../../accounting.ts";
-import { fitsBox } from "../../domain/boxes/box-names.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
+import type { Accounting } from "#accounting.ts";
+import { fitsBox } from "#domain/boxes/box-names.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Spool } from "../spool/spool.ts";
 import {
   type DocumentPeers,

@@ -1,9 +1,9 @@
 // Remembers recent jobs, to detect a document that is sent twice. The duplicate is marked on arrival, because
 // the first copy is soon printed and gone.
 
-import { duplicateWindowMs, sameDocumentKey } from "../../domain/jobs/duplicate-job.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { firstDocumentOf, type Job } from "../../domain/jobs/job.ts";
+import type { JobId } from "#domain/ids.ts";
+import { duplicateWindowMs, sameDocumentKey } from "#domain/jobs/duplicate-job.ts";
+import { firstDocumentOf, type Job } from "#domain/jobs/job.ts";
 
 /** More jobs than a box receives within the duplicate window; at most a megabyte of memory. */
 const maxRemembered = 2_000;

@@ -1,7 +1,7 @@
 // Holds jobs from their arrival until their record is committed to the replicated state, so that clients can
 // see them at once.
-import type { JobId } from "../../domain/ids.ts";
-import { isEnded, type Job } from "../../domain/jobs/job.ts";
+import type { JobId } from "#domain/ids.ts";
+import { isEnded, type Job } from "#domain/jobs/job.ts";
 
 /**
  * How many ended jobs are kept, so that a client can learn why its job is gone. The oldest are dropped first.

@@ -2,13 +2,13 @@
 // uptime, which nobody can set, so a step of the clock makes no document older. The time during which the
 // daemon did not run is read from the calendar, if the clock was trusted before and is trusted again.
 import { readFile } from "node:fs/promises";
-import { clockToleranceMs, ownTrustOf } from "../../domain/boxes/clock-trust.ts";
-import { defined } from "../../domain/defined.ts";
-import { hourMs, minuteMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { ClockWatch } from "../../runtime/clock-watch.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
+import { clockToleranceMs, ownTrustOf } from "#domain/boxes/clock-trust.ts";
+import { defined } from "#domain/defined.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { ClockWatch } from "#runtime/clock-watch.ts";
+import { replaceFile } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 export interface HoldTimesDeps {
   readonly clock: Pick<Clock, "now">;

@@ -1,6 +1,6 @@
 // How many open jobs and concurrent uploads the intake admits.
-import { type Sender, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { type Sender, spoolLimitKeyOf } from "#domain/jobs/job.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { SlotLimiter } from "./slot-limiter.ts";
 
 /**

@@ -1,10 +1,11 @@
 // Stores the documents of a client's request in the spool, before their jobs are accepted.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { firstDocumentOf, type Job, type JobDocument } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { firstDocumentOf, type Job, type JobDocument } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import { type DocumentStream, writeToSpool } from "../documents/document-stream.ts";
 import type { Spool, SpoolFile } from "../spool/spool.ts";
 import type { FreshJobs } from "./fresh-jobs.ts";

@@ -2,14 +2,15 @@
 // disk. This module knows nothing of money or printers. A job is called *fresh* until it is committed to the
 // replicated state (`markRecorded`). Clients can already see a fresh job, and after a restart `recover` finds
 // it in the spool.
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { type Job, type JobDocument, spoolLimitKeyOf, waitingReasons } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { type Job, type JobDocument, spoolLimitKeyOf, waitingReasons } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import type { SentDocuments } from "../documents/banner-pages.ts";
 import { type DocumentStream, peek } from "../documents/document-stream.ts";
 import type { Spool, SpoolFile } from "../spool/spool.ts";

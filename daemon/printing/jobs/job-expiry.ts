@@ -1,11 +1,12 @@
 // Enforces retention: cancels jobs that nobody released in time, and destroys the documents of ended jobs
 // within a minute.
-import { maxHoldMs } from "../../domain/jobs/hold-until.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+
+import type { JobId } from "#domain/ids.ts";
+import { maxHoldMs } from "#domain/jobs/hold-until.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { HoldTimes } from "./held-time-counter.ts";
 

@@ -3,16 +3,16 @@
 // the locked document and is inspected and priced as usual. A PIN unlocks its job until the user signs out,
 // for a few minutes at most.
 import { createHash } from "node:crypto";
-import type { Accounting } from "../../accounting.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { isHeld, type Job, type Lock, lockOf, pickCarriedFields } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/access/sign-in-lockout.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
-import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
+import type { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { Accounting } from "#accounting.ts";
+import { countOf } from "#domain/access/sign-in-lockout.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { isHeld, type Job, type Lock, lockOf, pickCarriedFields } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
 import { streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";

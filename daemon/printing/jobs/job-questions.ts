@@ -1,11 +1,11 @@
 // Finds the questions that no refused release brings up, and waits for the answer to a suggestion.
-import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { hasStrength, isHeld, isPendingDeletion, type Job } from "../../domain/jobs/job.ts";
-import { answerDeadlineOf, suggestionWaitMs } from "../../domain/jobs/job-question.ts";
-import { approvedAt } from "../../domain/limits/print-approval.ts";
-import { displayName } from "../../domain/printers/printing.ts";
-import { type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
-import { questionsFrom } from "../../state/feature-levels.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { hasStrength, isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { answerDeadlineOf, suggestionWaitMs } from "#domain/jobs/job-question.ts";
+import { approvedAt } from "#domain/limits/print-approval.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { questionsFrom } from "#state/feature-levels.ts";
 import {
   type AutoPrintDeps,
   isHeldAsDuplicate,

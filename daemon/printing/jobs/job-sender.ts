@@ -1,14 +1,14 @@
 // Says who sent a job, whichever way it came, and by which steps. A user name is not authentication.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
-import { hasStrength, type Sender } from "../../domain/jobs/job.ts";
-import type { SenderStep } from "../../domain/jobs/sender-steps.ts";
-import { foldSentName, isDeviceName, isGenericName, resemblesPerson } from "../../domain/jobs/taught-name.ts";
-import type { User } from "../../domain/people/user.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { hourMs, minuteMs } from "../../domain/time-units.ts";
-import { isListedAddress } from "../../runtime/client-address.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { hasStrength, type Sender } from "#domain/jobs/job.ts";
+import type { SenderStep } from "#domain/jobs/sender-steps.ts";
+import { foldSentName, isDeviceName, isGenericName, resemblesPerson } from "#domain/jobs/taught-name.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { isListedAddress } from "#runtime/network/client-address.ts";
 
 type State = Pick<Accounting, "query">;
 

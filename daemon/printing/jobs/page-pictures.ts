@@ -1,8 +1,9 @@
 // Renders single pages of waiting documents, so that their owners can see which to print. Nothing is stored.
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { type Job, printedFileOf } from "../../domain/jobs/job.ts";
-import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
-import type { Clock } from "../../runtime/clock.ts";
+
+import { type Job, printedFileOf } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { createBoundedQueue } from "#runtime/bounded-queue.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";
 

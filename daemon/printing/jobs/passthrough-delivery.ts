@@ -2,13 +2,15 @@
 // own printer commands. They are stripped, unless the job's credit reservation says to send the file with
 // them (as an "original"). Printing of an original is stopped as soon as the printer counts more pages than
 // credit was reserved for.
-import type { AccountingCode } from "../../domain/printers/accounting-code.ts";
-import { defined } from "../../domain/defined.ts";
-import type { OriginalPlan } from "../../domain/jobs/driver-passthrough.ts";
-import { expectedPagesOf, isLockedPrint } from "../../domain/jobs/final-charge.ts";
-import { maxExplainedCount, overrunReason } from "../../domain/jobs/overrun.ts";
-import { canceledByUserReason, type Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
+
+import { defined } from "#domain/defined.ts";
+import { expectedPagesOf, isLockedPrint } from "#domain/jobs/charges/final-charge.ts";
+import { maxExplainedCount, overrunReason } from "#domain/jobs/charges/overrun.ts";
+import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { OriginalPlan } from "#domain/jobs/driver-passthrough.ts";
+import type { AccountingCode } from "#domain/printers/accounting-code.ts";
+import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Conversion } from "../documents/convert/conversion.ts";
 import { type OriginalOptions, streamOriginal } from "../documents/driver-files/passthrough-stream.ts";
 import { stripDriverCommands } from "../documents/driver-files/strip-job-commands.ts";
@@ -17,7 +19,6 @@ import { pjlCodeCommands, postScriptCodeLine } from "../printers/drivers/account
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 import type { Delivery } from "./delivery.ts";
 import type { Deliver } from "./release.ts";
-import { type Capabilities, defaultCapabilities } from "../../domain/printers/printer-capabilities.ts";
 
 export interface OriginalDeliveryDeps extends AccountingCodeDeps {
   readonly conversion: Pick<Conversion, "keep">;

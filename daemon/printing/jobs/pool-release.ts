@@ -1,14 +1,14 @@
 // Releases jobs that were sent to a pool of printers. Each job goes to a working printer that can print it.
 // If a printer stops while a job is waiting for it, the job is withdrawn from that printer.
-import type { Accounting } from "../../accounting.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
-import { isPrinterStalled, rankCandidates } from "../../domain/printers/pool.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse, lacksMoney } from "../../domain/refusal.ts";
-import { listOmittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
+import type { Accounting } from "#accounting.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isPrinterStalled, rankCandidates } from "#domain/printers/pool.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
 import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { Releases, RunningRelease } from "./release.ts";
 

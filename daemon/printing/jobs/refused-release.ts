@@ -1,8 +1,8 @@
 // What follows a refused release: a request for approval, and a line in the owner's history.
-import type { Accounting } from "../../accounting.ts";
-import { afterRequest, type Refusal, type RefusalCode } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { Accounting } from "#accounting.ts";
+import { afterRequest, type Refusal, type RefusalCode } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { type ApprovalRequest, requestApproval } from "./approval-request.ts";
 
 interface RefusalDeps {

@@ -2,25 +2,25 @@
 // credit reservation is committed before anything prints. A record that the job is being sent (the delivery
 // record) is on disk before the first byte is sent. The reservation made at the start is the one that is
 // settled, whatever happens in between.
-import { defined } from "../../domain/defined.ts";
-import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
-import { expectedPagesOf } from "../../domain/jobs/final-charge.ts";
-import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
-import { firstPartOf, isFirstPart } from "../../domain/jobs/job-parts.ts";
-import { isHeld, type Job, type JobDocument, printedFileOf } from "../../domain/jobs/job.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, CommandId, JobId, PrinterName } from "#domain/ids.ts";
+import { expectedPagesOf } from "#domain/jobs/charges/final-charge.ts";
 import {
   canceledByUserReason,
   type Evidence,
   type Stop,
   withStop,
-} from "../../domain/jobs/page-count-evidence.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../../domain/jobs/reservation.ts";
-import { longWorkPause } from "../../runtime/event-loop.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { SettlementAnswer } from "../../state/decide/jobs/settle.ts";
+} from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { DocumentFormat, Ticket } from "#domain/jobs/document.ts";
+import { isHeld, type Job, type JobDocument, printedFileOf } from "#domain/jobs/job.ts";
+import { firstPartOf, isFirstPart } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { longWorkPause } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";

@@ -2,25 +2,25 @@
 // the box that accepted the job. That box first records that it has handed the job over for printing
 // (`test/models/hand-over.ts`). If that box is unreachable, a replica of the document is printed if there is
 // one. Nothing is printed until the whole document has arrived and matches its hash.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { errorMessage } from "../../domain/error-message.ts";
-import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { type Job, printedFileOf } from "../../domain/jobs/job.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { isJournalled, type Reservation } from "../../domain/jobs/reservation.ts";
-import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault, isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
-import type { AwayBox } from "../../words/away.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
+import { isJournalled, type Reservation } from "#domain/jobs/charges/reservation.ts";
+import { type Job, printedFileOf } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import type { AwayBox } from "#words/away.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { LeftoverState } from "./intake.ts";
 
 /**
- * The part of the box-to-box transport (cluster/peer-server.ts) that is used here. A peer's refusal is thrown
+ * The part of the box-to-box transport (cluster/peers/peer-server.ts) that is used here. A peer's refusal is thrown
  * as an error with a `code`.
  */
 export interface DocumentPeers {

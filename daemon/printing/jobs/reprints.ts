@@ -1,15 +1,15 @@
 // Makes a printed document wait again, as a new job with its own charge, while it is kept. The document stays in the
 // box that took it: another box only asks that one for the new job.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, JobId, UserId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { type FileDigest, type Job, pickCarriedFields, printedFileOf } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
-import { reprintsFrom } from "../../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import { type FileDigest, type Job, pickCarriedFields, printedFileOf } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { reprintsFrom } from "#state/feature-levels.ts";
 import type { Intake } from "./intake.ts";
 import type { DocumentPeers } from "./remote-documents.ts";
 

@@ -1,14 +1,14 @@
 // Commits the charge of a print, and cleans up what the print left in the spool.
-import type { Accounting } from "../../accounting.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/decide/jobs/settle.ts";
+import type { Accounting } from "#accounting.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 import type { UnconfirmedPrints } from "./unconfirmed-prints.ts";
 

@@ -1,7 +1,7 @@
 // Knows who has the portal's small window open, and so can answer a question at once. Each box knows its own
 // windows, and asks the other boxes only when it has a question.
-import type { UserId } from "../../domain/ids.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
+import type { UserId } from "#domain/ids.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { PrintingParts } from "../printing-parts.ts";
 import { pagePresenceMs } from "./job-sender.ts";
 

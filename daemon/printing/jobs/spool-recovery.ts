@@ -1,12 +1,12 @@
 // Recovers or destroys the documents that were left in the spool when the box last stopped.
-import type { Accounting } from "../../accounting.ts";
-import type { Books } from "../../books/index.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { runEvery } from "../../runtime/periodic-tasks.ts";
-import type { Shutdown } from "../../runtime/shutdown.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Books } from "#books/index.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
 import { sweepScratch } from "../documents/convert/encrypted-temp-file.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake, LeftoverState } from "./intake.ts";

@@ -1,16 +1,16 @@
 // Stops a job that is being printed, whichever box is printing it. As usual, the printed pages are charged
 // and the rest is refunded. The result includes that final charge, unless the printer has not reported yet.
-import type { Accounting } from "../../accounting.ts";
-import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { restIdOf } from "../../domain/jobs/job-parts.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { displayName } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { readBodyText } from "../../runtime/whole-body.ts";
-import type { SettlementAnswer, StopResult } from "../../state/decide/jobs/settle.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, JobId, PrinterName } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import type { SettlementAnswer, StopResult } from "#state/decide/jobs/settle.ts";
 import type { PrinterCondition } from "../printers/printer-monitor.ts";
 import type { Recovery } from "./crash-recovery.ts";
 import type { Releases } from "./release.ts";

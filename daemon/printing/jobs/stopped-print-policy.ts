@@ -1,7 +1,7 @@
 // Decides when to offer the user to stop a print, and when to cancel it automatically. Cancelling matters
 // because pages left in a stopped printer may be confidential. Pure: it takes a delivery's state and the
 // time, and returns the next step.
-import type { ExpectedPages } from "../../domain/jobs/page-count-evidence.ts";
+import type { ExpectedPages } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 
 export interface DeliveryLimits {

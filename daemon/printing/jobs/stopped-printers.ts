@@ -1,5 +1,5 @@
 // Tells the jobs waiting at a stopped printer why it is stopped, and again whenever the reasons change.
-import type { PrinterName } from "../../domain/ids.ts";
+import type { PrinterName } from "#domain/ids.ts";
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 
 export interface StoppedPrinters {

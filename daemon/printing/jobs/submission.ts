@@ -1,10 +1,10 @@
 // Types for a client's submission, and the job that is created from it.
-import { defined } from "../../domain/defined.ts";
-import type { Ticket } from "../../domain/jobs/document.ts";
-import type { HoldPeriod } from "../../domain/jobs/hold-until.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
-import { type Job, type JobSource, pickCarriedFields, type Sender } from "../../domain/jobs/job.ts";
-import type { Queue } from "../../domain/printers/printing.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
+import { type Job, type JobSource, pickCarriedFields, type Sender } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
 
 /** A client's request to print, without the document. */
 export interface Submission {

@@ -2,18 +2,18 @@
 // asking the printer to cancel them, and charges the pages that it proves in the end. Only IPP counts each job
 // by itself: a page counter would by then include other people's pages.
 import { readFile } from "node:fs/promises";
-import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/access/actor.ts";
-import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { isBreakdown } from "../../domain/jobs/job-rest.ts";
-import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/jobs/reservation.ts";
-import { dayMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isMissing, replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { isBreakdown } from "#domain/jobs/job-rest.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isMissing, replaceFile } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 
 interface UnconfirmedPrintsDeps {

@@ -1,8 +1,8 @@
 // Delays the deletion of held jobs by a few seconds so that it can be undone. The timer runs on the box, so
 // it works even if the web page is closed.
-import { type Actor, mayUndo } from "../../domain/access/actor.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { type Actor, mayUndo } from "#domain/access/actor.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 export interface Deletion {
   readonly by: Actor;

@@ -1,23 +1,23 @@
 // Adds an accounting code to every print for a printer that requires one. If the printer is set up for
 // per-user codes, the paying user's code is sent, otherwise the printer's own code. Test pages, calibration
 // prints and cover sheets always use the printer's own code.
-import type { Accounting } from "../../accounting.ts";
-import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/printers/accounting-code.ts";
-import { jobOfCharge, type PrinterName, type ReservationId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import { queueAtPrinter, displayName } from "../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { userOfReservation } from "../../domain/jobs/reservation.ts";
-import { printerFault } from "../../runtime/faults.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import { jobOfCharge, type PrinterName, type ReservationId } from "#domain/ids.ts";
+import { userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { AccountingCode, CodeSecret, PrinterAccounting } from "#domain/printers/accounting-code.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { displayName, queueAtPrinter } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { printerFault } from "#runtime/faults.ts";
 import { copierCodeOf } from "./copier-codes.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
 import type { PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
 
 export interface AccountingCodeDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "mac" | "unseal">;
+  readonly secrets: Pick<Secrets, "mac" | "decrypt">;
 }
 
 const postScript = "application/postscript";
@@ -25,11 +25,11 @@ const postScript = "application/postscript";
 /**
  * Decrypts the accounting code stored for a printer; undefined if this installation's key cannot decrypt it.
  */
-export function unsealCode(
-  { unseal }: Pick<Secrets, "unseal">,
+export function decryptCode(
+  { decrypt }: Pick<Secrets, "decrypt">,
   { sealed }: PrinterAccounting,
 ): CodeSecret | undefined {
-  const text = unseal(sealed);
+  const text = decrypt(sealed);
   return text === undefined ? undefined : (JSON.parse(text) as CodeSecret);
 }
 
@@ -64,7 +64,7 @@ export function findAccountingCode(
   const setting = accounting.query({ name: "printer", printer: name })?.accounting;
   if (!setting) return undefined;
   const { make } = setting;
-  const printerCode = unsealCode(secrets, setting);
+  const printerCode = decryptCode(secrets, setting);
   if (!printerCode) throw printerFault("the accounting code cannot be unsealed", "never", "printer-cannot");
   // A print that is sent as several jobs has a reference for each.
   const current = accounting.query({ name: "job", id: jobOfCharge(reference) })?.reservation;

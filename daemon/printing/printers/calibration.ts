@@ -4,16 +4,16 @@
 // printer's sheet count shows that both copies printed. Otherwise the box stops relying on this printer to
 // make copies, and makes them itself.
 
-import type { Ticket } from "../../domain/jobs/document.ts";
-import { capabilitiesForFormat } from "../../domain/printers/format-support.ts";
-import type { ReservationId } from "../../domain/ids.ts";
-import type { Evidence, EvidenceProfile } from "../../domain/jobs/page-count-evidence.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence, EvidenceProfile } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { capabilitiesForFormat } from "#domain/printers/format-support.ts";
 import {
   type Capabilities,
   type Feature,
   listUnsupportedFeatures,
-} from "../../domain/printers/printer-capabilities.ts";
-import type { Clock } from "../../runtime/clock.ts";
+} from "#domain/printers/printer-capabilities.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
 

@@ -1,11 +1,11 @@
 // Generates the codes that users type at copiers with built-in user codes. Codes are derived from the site's
 // secret; the state stores only their hashes, to keep them unique.
 import { hash } from "node:crypto";
-import type { Accounting } from "../../accounting.ts";
-import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 
 interface CodeParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;

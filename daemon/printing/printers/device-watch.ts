@@ -1,17 +1,17 @@
 // Watches which device answers at each printer's address, so that no other gets its documents or its prices,
 // and no other's counter is taken for its own.
-import type { Accounting } from "../../accounting.ts";
-import type { BoxId, PrinterName } from "../../domain/ids.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, PrinterName } from "#domain/ids.ts";
 import {
   compareDevices,
   type DeviceIdentity,
   identityOf,
   type SeenDevice,
-} from "../../domain/printers/device-identity.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import { deviceOf, isSameModel } from "../../domain/printers/printing.ts";
-import { type Fault, isFault, printerFault } from "../../runtime/faults.ts";
-import { deviceIdentitiesFrom } from "../../state/feature-levels.ts";
+} from "#domain/printers/device-identity.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { deviceOf, isSameModel } from "#domain/printers/printing.ts";
+import { type Fault, isFault, printerFault } from "#runtime/faults.ts";
+import { deviceIdentitiesFrom } from "#state/feature-levels.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
 
 interface DeviceWatchDeps {

@@ -3,13 +3,13 @@
 // that file means that a week of counter readings cannot be compared with the jobs, but no money is affected.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
-import { type CountRange, maxCounterLagMs } from "../../domain/printers/lifetime-counter.ts";
-import type { LifeCount } from "../../domain/printers/printing.ts";
-import { hourMs } from "../../domain/time-units.ts";
-import type { CountedInterval, CountedPages } from "../../domain/printers/unexplained-pages.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type BackgroundFile, writeBehind } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
+import { type CountRange, maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { CountedInterval, CountedPages } from "#domain/printers/unexplained-pages.ts";
+import { hourMs } from "#domain/time-units.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 /** A little more than the week that the console shows. */
 const retentionMs = 8 * 24 * hourMs;

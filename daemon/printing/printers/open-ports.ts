@@ -2,9 +2,9 @@
 // cannot see whether a firewall blocks those ports for other hosts. So every open port is reported, for the
 // operator to close it or restrict it to this box.
 import { type BlockList, connect } from "node:net";
-import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Guard } from "../../runtime/outgoing/address-guard.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
 
 export interface OpenPort {
   readonly port: number;

@@ -1,6 +1,6 @@
 // Runs one job at a time at each printer, first come first served, with a limit on those that wait.
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault, printerFault } from "../../runtime/faults.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault, printerFault } from "#runtime/faults.ts";
 
 export interface PrinterQueues<Name> {
   /**

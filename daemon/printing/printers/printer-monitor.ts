@@ -1,33 +1,33 @@
 // Monitors this box's printers: opens the driver for each, polls them regularly, and keeps their last known
 // state.
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import { type DeviceIdentity, identityOf, type SeenDevice } from "../../domain/printers/device-identity.ts";
-import type { MeterValues } from "../../domain/printers/meter-reading.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
-import type { CountingProfile } from "../../domain/jobs/page-count-evidence.ts";
-import type { PaperLevel } from "../../domain/printers/paper-level.ts";
-import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
-import type { Supply } from "../../domain/printers/printer-supply.ts";
-import { deviceOf, type Printer, type SnmpReader } from "../../domain/printers/printing.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { authorityOf } from "../../ipp-protocol/client.ts";
-import { isFault, printerFault, type PrinterTrouble } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, PrinterName, ReservationId } from "#domain/ids.ts";
+import type { CountingProfile } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type DeviceIdentity, identityOf, type SeenDevice } from "#domain/printers/device-identity.ts";
+import type { MeterValues } from "#domain/printers/meter-reading.ts";
+import { toOwnHost } from "#domain/printers/metered-device.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import { deviceOf, type Printer, type SnmpReader } from "#domain/printers/printing.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { authorityOf } from "#ipp-protocol/client.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { isFault, type PrinterTrouble, printerFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import type { Delivery } from "../jobs/delivery.ts";
 import { calibrate } from "./calibration.ts";
 import { createReplacedFault, DeviceWatch, isOtherModel } from "./device-watch.ts";
-import { trustWithoutPinning } from "./drivers/certificate-pinning.ts";
 import type { PrinterDevice, Progress } from "./drivers/driver-interface.ts";
+import { trustWithoutPinning } from "./drivers/ipp/certificate-pinning.ts";
 import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
-import { isHostBased } from "./drivers/usb.ts";
+import { isHostBased } from "./drivers/usb/usb.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
-import { type SnmpUser, unsealSnmpUser } from "./snmp/user.ts";
 import type { TrialLog } from "./recording/trial-log.ts";
-import { toOwnHost } from "../../domain/printers/metered-device.ts";
+import { decryptSnmpUser, type SnmpUser } from "./snmp/user.ts";
 
 export interface PrinterCondition {
   readonly name: PrinterName;
@@ -49,7 +49,7 @@ export interface PrinterMonitorDeps extends DeviceDeps {
   /** Records what a printer's own counter shows between jobs. */
   readonly pages?: Pick<PageCounts, "note" | "forget">;
   /** Decrypts the SNMP credentials stored in a printer's record. */
-  readonly unseal?: Secrets["unseal"];
+  readonly decrypt?: Secrets["decrypt"];
   /** Wraps each printer's driver. */
   readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
 }
@@ -133,7 +133,7 @@ export class PrinterMonitor {
   }
 
   #userOf(reader: SnmpReader | undefined): SnmpUser | undefined {
-    return reader && unsealSnmpUser(reader, this.#deps.unseal ?? (() => undefined));
+    return reader && decryptSnmpUser(reader, this.#deps.decrypt ?? (() => undefined));
   }
 
   #depsFor(reader: SnmpReader | undefined): DeviceDeps {

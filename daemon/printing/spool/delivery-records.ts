@@ -5,11 +5,11 @@
 import { constants } from "node:fs";
 import { readFile, truncate, unlink } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { assert } from "../../domain/bug.ts";
-import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { isMissing, replaceFile } from "../../runtime/files.ts";
+import { assert } from "#domain/bug.ts";
+import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { Fault } from "#runtime/faults.ts";
+import { isMissing, replaceFile } from "#runtime/files.ts";
 import { type DirectorySync, datasync, diskFault, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {

@@ -14,10 +14,10 @@ import {
   writevSync,
 } from "node:fs";
 import { promisify } from "node:util";
-import type { JobId } from "../../domain/ids.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { Fault, isDiskFull } from "../../runtime/faults.ts";
-import { isMissing } from "../../runtime/files.ts";
+import type { JobId } from "#domain/ids.ts";
+import { sumBy } from "#domain/sum.ts";
+import { Fault, isDiskFull } from "#runtime/faults.ts";
+import { isMissing } from "#runtime/files.ts";
 import { keyPlace } from "./format.ts";
 
 export type Descriptor = number;

@@ -15,11 +15,11 @@ import {
   hkdfSync,
   type KeyObject,
 } from "node:crypto";
-import { assert } from "../../domain/bug.ts";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { Random } from "../../runtime/random.ts";
+import { assert } from "#domain/bug.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Random } from "#runtime/random.ts";
 
 export const slotBytes = 128;
 /**
@@ -32,7 +32,7 @@ export const maxHeaderBytes = 60 * 1024;
 const tagBytes = 16;
 const endText = 256;
 export const endBytes = endText + tagBytes;
-export const sealedChunkBytes = chunkBytes + tagBytes;
+export const encryptedChunkBytes = chunkBytes + tagBytes;
 
 const magic = Buffer.from("QUOINJOB");
 const version = 1;
@@ -126,17 +126,17 @@ export function readSlotSenderTag(slot: Buffer): string | undefined {
 export function unwrapSlotKey(keys: SpoolKeys, id: JobId, slot: Buffer): KeyObject | undefined {
   if (readSlotSenderTag(slot) === undefined) return undefined;
   const place = slot.subarray(keyPlace.offset, keyPlace.offset + keyPlace.length);
-  const key = unseal(keys.wrap, place.subarray(0, 12), place.subarray(12), associatedData(slot, id));
+  const key = decrypt(keys.wrap, place.subarray(0, 12), place.subarray(12), associatedData(slot, id));
   return key && createSecretKey(key);
 }
 
-/** Seals the header of a file and prefixes its length; `job` is JSON. */
-export function sealHeader(cipher: CipherGCM, job: string): Buffer {
+/** Encrypts the header of a file and prefixes its length; `job` is JSON. */
+export function encryptHeader(cipher: CipherGCM, job: string): Buffer {
   const text = Buffer.from(job);
   assert(text.length <= maxHeaderBytes, `a job's header of ${text.length} bytes`);
   const length = takeZeros(4);
   length.writeUInt32BE(text.length + tagBytes);
-  return Buffer.concat([length, sealWith(cipher, text)]);
+  return Buffer.concat([length, encryptWith(cipher, text)]);
 }
 
 /**
@@ -151,10 +151,10 @@ export function headerBytes(start: Buffer): number | undefined {
 
 /**
  * Decrypts the header of a file; `record` begins with its length. Returns undefined if it is damaged or not
- * sealed with this key.
+ * encrypted with this key.
  */
 export function openHeader(key: KeyObject, record: Buffer): Job | undefined {
-  const text = unseal(key, nonceOf("header", 0), record.subarray(4));
+  const text = decrypt(key, nonceOf("header", 0), record.subarray(4));
   return text && (JSON.parse(text.toString()) as Job);
 }
 
@@ -162,7 +162,7 @@ export function openHeader(key: KeyObject, record: Buffer): Job | undefined {
  * Encrypts a document chunk by chunk as it arrives. The encrypted chunks and the spool file's other parts are
  * buffered until the writer takes them.
  */
-export class SealedBytes {
+export class EncryptedBytes {
   readonly #key: KeyObject;
   /** Cipher of the current chunk, and the number of bytes that it still takes. */
   #cipher: CipherGCM | undefined;
@@ -204,7 +204,7 @@ export class SealedBytes {
     this.#cipher = undefined;
   }
 
-  /** Appends bytes that are already sealed. */
+  /** Appends bytes that are already encrypted. */
   push(piece: Buffer): void {
     this.#sealed.push(piece);
     this.waiting += piece.length;
@@ -220,28 +220,28 @@ export class SealedBytes {
 }
 
 /**
- * Decrypts the chunk with this index. Returns undefined if it is damaged, out of place, or not sealed with
+ * Decrypts the chunk with this index. Returns undefined if it is damaged, out of place, or not encrypted with
  * this key.
  */
 export const openChunk = (key: KeyObject, index: number, record: Buffer): Buffer | undefined =>
-  unseal(key, nonceOf("chunk", index), record);
+  decrypt(key, nonceOf("chunk", index), record);
 
-/** Seals the end record of a file, padded to a fixed length. */
-export const sealEnd = (cipher: CipherGCM, end: EndRecord): Buffer =>
-  sealWith(cipher, Buffer.from(JSON.stringify(end).padEnd(endText)));
+/** Encrypts the end record of a file, padded to a fixed length. */
+export const encryptEnd = (cipher: CipherGCM, end: EndRecord): Buffer =>
+  encryptWith(cipher, Buffer.from(JSON.stringify(end).padEnd(endText)));
 
-/** Decrypts the end record of a file. Returns undefined if it is damaged or not sealed with this key. */
+/** Decrypts the end record of a file. Returns undefined if it is damaged or not encrypted with this key. */
 export function openEnd(key: KeyObject, record: Buffer): EndRecord | undefined {
-  const text = unseal(key, nonceOf("end", 0), record);
+  const text = decrypt(key, nonceOf("end", 0), record);
   return text && (JSON.parse(text.toString()) as EndRecord);
 }
 
-/** Size of a document of `bytes` once sealed. */
-export const sealedSizeOf = (bytes: number): number => bytes + Math.ceil(bytes / chunkBytes) * tagBytes;
+/** Size of a document of `bytes` once encrypted. */
+export const encryptedSizeOf = (bytes: number): number => bytes + Math.ceil(bytes / chunkBytes) * tagBytes;
 
 const kinds = { header: 1, chunk: 2, end: 3, batch: 4, picture: 5 } as const;
 
-/** The nonce for one record of a file; each record is sealed only once under the file's key. */
+/** The nonce for one record of a file; each record is encrypted only once under the file's key. */
 export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
   const nonce = takeZeros(12);
   nonce.writeUInt8(kinds[kind], 0);
@@ -254,7 +254,7 @@ export const cipherOf = (key: KeyObject, kind: keyof typeof kinds, index: number
   createCipheriv("aes-256-gcm", key, nonceOf(kind, index));
 
 /**
- * The nonce for a page's picture. It has 11 random bytes, because the picture may be rendered and sealed more
+ * The nonce for a page's picture. It has 11 random bytes, because the picture may be rendered and encrypted more
  * than once.
  */
 export const nonceOfPicture = (randomBytes: Uint8Array): Buffer =>
@@ -272,14 +272,14 @@ const associatedData = (slot: Buffer, id: JobId): Buffer =>
   ]);
 
 /** Encrypts with AES-256-GCM; the tag follows the cipher text. */
-export const sealRecord = (key: KeyObject, nonce: Uint8Array, plain: Uint8Array): Buffer =>
-  sealWith(createCipheriv("aes-256-gcm", key, nonce), plain);
+export const encryptRecord = (key: KeyObject, nonce: Uint8Array, plain: Uint8Array): Buffer =>
+  encryptWith(createCipheriv("aes-256-gcm", key, nonce), plain);
 
-const sealWith = (cipher: CipherGCM, plain: Uint8Array): Buffer =>
+const encryptWith = (cipher: CipherGCM, plain: Uint8Array): Buffer =>
   Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
 
-/** Decrypts the output of {@link sealRecord}. Returns undefined if it was not sealed with this key. */
-export function unseal(key: KeyObject, nonce: Uint8Array, record: Buffer, aad?: Buffer): Buffer | undefined {
+/** Decrypts the output of {@link encryptRecord}. Returns undefined if it was not encrypted with this key. */
+export function decrypt(key: KeyObject, nonce: Uint8Array, record: Buffer, aad?: Buffer): Buffer | undefined {
   if (record.length < tagBytes) return undefined;
   const decipher = createDecipheriv("aes-256-gcm", key, nonce, { authTagLength: tagBytes });
   if (aad) decipher.setAAD(aad);

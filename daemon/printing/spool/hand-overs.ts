@@ -1,5 +1,5 @@
 // Records which box each document was handed to: on disk before any byte is sent, and in memory for queries.
-import type { JobId } from "../../domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
 import { type HandOver, readHandOver, writeHandOver } from "./delivery-records.ts";
 import type { DirectorySync } from "./disk.ts";
 

@@ -4,8 +4,8 @@
 // in turn, so a torn write can corrupt only the newer value.
 import { constants } from "node:fs";
 import { crc32 } from "node:zlib";
-import { assert } from "../../domain/bug.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { assert } from "#domain/bug.ts";
+import { Fault } from "#runtime/faults.ts";
 import { close, type Descriptor, datasync, diskFault, open, readUpTo, writeAll } from "./disk.ts";
 
 /** How many job ids are reserved with one disk sync. After a crash, the unused ones are skipped. */

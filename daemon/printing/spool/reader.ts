@@ -3,14 +3,16 @@
 import type { KeyObject } from "node:crypto";
 import { fstat } from "node:fs";
 import { promisify } from "node:util";
-import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { isMissing } from "../../runtime/files.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { Fault } from "#runtime/faults.ts";
+import { isMissing } from "#runtime/files.ts";
 import { close, type Descriptor, diskFault, open, readUpTo } from "./disk.ts";
 import {
   chunkBytes,
   type EndRecord,
+  encryptedChunkBytes,
+  encryptedSizeOf,
   endBytes,
   headerBytes,
   maxHeaderBytes,
@@ -18,8 +20,6 @@ import {
   openEnd,
   openHeader,
   type SpoolKeys,
-  sealedChunkBytes,
-  sealedSizeOf,
   slotBytes,
   unwrapSlotKey,
 } from "./format.ts";
@@ -68,7 +68,7 @@ export async function* readDocument(
     let offset = start;
     let left = end.bytes;
     for (let index = 0; left > 0; index++) {
-      const length = Math.min(left, chunkBytes) + sealedChunkBytes - chunkBytes;
+      const length = Math.min(left, chunkBytes) + encryptedChunkBytes - chunkBytes;
       const sealed = await readUpTo(file, offset, length).catch((error) => {
         throw diskFault(error, "reading a document");
       });
@@ -121,7 +121,7 @@ async function readHeaderAndEnd(
   const end =
     size < first + endBytes ? undefined : openEnd(key, await readUpTo(file, size - endBytes, endBytes));
   // If the size does not match the end record, bytes were removed or inserted.
-  const isComplete = end !== undefined && first + sealedSizeOf(end.bytes) + endBytes === size;
+  const isComplete = end !== undefined && first + encryptedSizeOf(end.bytes) + endBytes === size;
   return { file, key, job, start: first, ...(isComplete ? { end } : {}) };
 }
 

@@ -3,13 +3,20 @@
 
 import type { KeyObject } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
-import type { JobId } from "../../domain/ids.ts";
-import type { FileDigest } from "../../domain/jobs/job.ts";
-import type { Random } from "../../runtime/random.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { FileDigest } from "#domain/jobs/job.ts";
+import type { Random } from "#runtime/random.ts";
 import { readUpTo, withFile } from "./disk.ts";
-import { nonceOfPicture, type SpoolKeys, sealRecord, slotBytes, unseal, unwrapSlotKey } from "./format.ts";
+import {
+  decrypt,
+  encryptRecord,
+  nonceOfPicture,
+  type SpoolKeys,
+  slotBytes,
+  unwrapSlotKey,
+} from "./format.ts";
 import { damagedFileFault, readDocument } from "./reader.ts";
-import { SpoolFileSealer } from "./spool-encryption.ts";
+import { SpoolFileEncryptor } from "./spool-encryption.ts";
 
 interface SideFileParts {
   readonly keys: SpoolKeys;
@@ -64,7 +71,7 @@ export class Pictures extends SideFiles {
   async keep(id: JobId, png: Uint8Array): Promise<void> {
     const key = await this.keyOf(id);
     const nonce = nonceOfPicture(this.parts.random.bytes(randomNonceBytes));
-    if (key) await this.write(id, Buffer.concat([nonce, sealRecord(key, nonce, png)]), false);
+    if (key) await this.write(id, Buffer.concat([nonce, encryptRecord(key, nonce, png)]), false);
   }
 
   /** Returns undefined if there is no picture or it cannot be decrypted. */
@@ -74,7 +81,7 @@ export class Pictures extends SideFiles {
       this.keyOf(id),
       readFile(this.parts.path(id)).catch(() => undefined),
     ]);
-    return key && record && unseal(key, record.subarray(0, nonceBytes), record.subarray(nonceBytes));
+    return key && record && decrypt(key, record.subarray(0, nonceBytes), record.subarray(nonceBytes));
   }
 }
 
@@ -84,17 +91,21 @@ export class ConvertedPdfs extends SideFiles {
   async keep(id: JobId, pdf: AsyncIterable<Uint8Array>): Promise<FileDigest | undefined> {
     const wrap = await this.keyOf(id);
     if (!wrap) return undefined;
-    const sealer = new SpoolFileSealer({ wrap }, this.parts.random).begin({ id, person: "", job: "{}" });
+    const encryptor = new SpoolFileEncryptor({ wrap }, this.parts.random).begin({
+      id,
+      person: "",
+      job: "{}",
+    });
     let digest: FileDigest | undefined;
-    async function* seal(): AsyncGenerator<Buffer> {
+    async function* encrypt(): AsyncGenerator<Buffer> {
       for await (const chunk of pdf) {
-        sealer.add(chunk);
-        yield* sealer.take();
+        encryptor.add(chunk);
+        yield* encryptor.take();
       }
-      digest = sealer.end("application/pdf");
-      yield* sealer.take();
+      digest = encryptor.end("application/pdf");
+      yield* encryptor.take();
     }
-    await this.write(id, seal(), true);
+    await this.write(id, encrypt(), true);
     return digest;
   }
 

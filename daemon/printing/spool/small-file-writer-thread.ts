@@ -2,13 +2,13 @@
 // the write-ahead log is being synced. The next sync of the log then makes all these documents durable.
 import { closeSync, constants, openSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import { systemClock } from "../../runtime/clock.ts";
-import { freeBuffer } from "../../runtime/memory.ts";
-import { systemRandom } from "../../runtime/random.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { freeBuffer } from "#runtime/memory.ts";
+import { systemRandom } from "#runtime/random.ts";
 import { jobFile, writeAllSync } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
-import { type SpoolFileHeader, SpoolFileSealer } from "./spool-encryption.ts";
+import { SpoolFileEncryptor, type SpoolFileHeader } from "./spool-encryption.ts";
 import { type JobFile, WriteAheadLog } from "./write-ahead.ts";
 
 export interface NewFile extends SpoolFileHeader {
@@ -52,7 +52,7 @@ const results: FileResult[] = [];
 const unsyncedFiles: JobFile[] = [];
 let syncing: Promise<void> | undefined;
 /** Set up while the thread has nothing to do, so that the next client does not wait for it. */
-let nextSealer: SpoolFileSealer | undefined;
+let nextEncryptor: SpoolFileEncryptor | undefined;
 
 parentPort?.on("message", async (message: NewFile | "stop") => {
   if (message === "stop") {
@@ -77,7 +77,7 @@ async function syncWaitingFiles(isAlone: boolean): Promise<void> {
     for (const { pieces } of files) pieces.forEach(freeBuffer);
   }
   syncing = undefined;
-  nextSealer ??= new SpoolFileSealer(keys, systemRandom);
+  nextEncryptor ??= new SpoolFileEncryptor(keys, systemRandom);
 }
 
 /**
@@ -99,11 +99,11 @@ async function appendToLog(createdFiles: readonly JobFile[], mayBlock: boolean):
 /** Encrypts one document and writes its file, without syncing. */
 function createFile(newFile: NewFile, createdFiles: JobFile[]): FileResult {
   try {
-    const sealing = nextSealer ?? new SpoolFileSealer(keys, systemRandom);
-    nextSealer = undefined;
-    sealing.begin(newFile).add(shared.subarray(newFile.at, newFile.at + newFile.length));
-    const document = sealing.end(newFile.format);
-    const pieces = sealing.take();
+    const encryption = nextEncryptor ?? new SpoolFileEncryptor(keys, systemRandom);
+    nextEncryptor = undefined;
+    encryption.begin(newFile).add(shared.subarray(newFile.at, newFile.at + newFile.length));
+    const document = encryption.end(newFile.format);
+    const pieces = encryption.take();
     const file = openSync(jobFile(directory, newFile.id), flags, 0o600);
     try {
       const fileBytes = writeAllSync(file, pieces, 0);

@@ -4,10 +4,10 @@
 // some idle minutes.
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { assert } from "../../domain/bug.ts";
-import { sumBy } from "../../domain/sum.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { assert } from "#domain/bug.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { SpoolKeys } from "./format.ts";
 import type { FileResult, NewFile, StoredFile, WriterThreadData } from "./small-file-writer-thread.ts";
 

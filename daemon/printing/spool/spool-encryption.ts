@@ -2,18 +2,18 @@
 // that marks the file as complete. It does no disk I/O: the code that writes the file collects the encrypted
 // bytes from here.
 import { type CipherGCM, createHash, createSecretKey } from "node:crypto";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Random } from "../../runtime/random.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { Random } from "#runtime/random.ts";
 import {
   buildSlot,
   cipherOf,
   drawFileKey,
+  EncryptedBytes,
+  encryptEnd,
+  encryptHeader,
   type NewFileKey,
-  SealedBytes,
   type SpoolKeys,
-  sealEnd,
-  sealHeader,
 } from "./format.ts";
 
 /** What a spool file holds besides its document. */
@@ -29,12 +29,12 @@ export interface SpoolFileHeader {
  * The state of one file while it is being encrypted: its key, its hash so far, and the bytes that wait for
  * the writer.
  */
-export class SpoolFileSealer {
+export class SpoolFileEncryptor {
   readonly #fileKey: NewFileKey;
   readonly #headerCipher: CipherGCM;
   readonly #endCipher: CipherGCM;
   readonly #hash = createHash("sha256");
-  readonly #out: SealedBytes;
+  readonly #out: EncryptedBytes;
   #bytes = 0;
 
   /** Draws the file's key and sets up its ciphers. This can be done before the job is known. */
@@ -43,14 +43,14 @@ export class SpoolFileSealer {
     const key = createSecretKey(this.#fileKey.key);
     this.#headerCipher = cipherOf(key, "header", 0);
     this.#endCipher = cipherOf(key, "end", 0);
-    this.#out = new SealedBytes(key);
+    this.#out = new EncryptedBytes(key);
   }
 
   /** Writes the slot and the header. Call it once, before the document is added. */
   begin({ id, person, job }: SpoolFileHeader): this {
     this.#out.push(buildSlot(this.#fileKey, id, person));
     this.#fileKey.key.fill(0);
-    this.#out.push(sealHeader(this.#headerCipher, job));
+    this.#out.push(encryptHeader(this.#headerCipher, job));
     return this;
   }
 
@@ -69,7 +69,7 @@ export class SpoolFileSealer {
   end(format: DocumentFormat): { bytes: number; hash: string } {
     this.#out.end();
     const document = { bytes: this.#bytes, hash: this.#hash.digest("hex") };
-    this.#out.push(sealEnd(this.#endCipher, { format, ...document }));
+    this.#out.push(encryptEnd(this.#endCipher, { format, ...document }));
     return document;
   }
 

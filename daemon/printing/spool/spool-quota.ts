@@ -1,7 +1,7 @@
 // The spool's quotas: bytes and jobs per sender and in total, and free disk space. Counted in memory; free
 // space is queried about once a second at most.
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { SlotLimiter } from "../jobs/slot-limiter.ts";
 
 export interface SpoolLimits {

@@ -2,15 +2,15 @@
 // answered. Each file contains its own encryption key, so overwriting that key makes the file unreadable.
 import { mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { assert } from "../../domain/bug.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { type FileDigest, type Job, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
-import { isMissing } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { Random } from "../../runtime/random.ts";
+import { assert } from "#domain/bug.ts";
+import type { JobId } from "#domain/ids.ts";
+import { type FileDigest, type Job, spoolLimitKeyOf } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import { isMissing } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Random } from "#runtime/random.ts";
 import {
   type Delivery,
   readDelivery,

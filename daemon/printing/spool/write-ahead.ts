@@ -10,14 +10,14 @@ import { createSecretKey, type KeyObject } from "node:crypto";
 import { closeSync, constants, existsSync, fdatasyncSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import { assert } from "../../domain/bug.ts";
-import type { JobId } from "../../domain/ids.ts";
-import { sumBy } from "../../domain/sum.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { isMissing } from "../../runtime/files.ts";
-import type { Random } from "../../runtime/random.ts";
+import { assert } from "#domain/bug.ts";
+import type { JobId } from "#domain/ids.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isMissing } from "#runtime/files.ts";
+import type { Random } from "#runtime/random.ts";
 import { type Descriptor, datasync, jobFile, sync, withFile, writeAllSync } from "./disk.ts";
-import { nonceOf, readSlotSenderTag, sealRecord, slotBytes, unseal } from "./format.ts";
+import { decrypt, encryptRecord, nonceOf, readSlotSenderTag, slotBytes } from "./format.ts";
 import { FileSystemSync } from "./whole-sync.ts";
 
 /**
@@ -148,7 +148,7 @@ export class WriteAheadLog {
     const maxBatchBytes = list.reduce((sum, { bytes }) => sum + bytes + pageBytes, pageBytes);
     if (this.#current.end + maxBatchBytes > this.#current.start + halfBytes) await this.#switchHalves();
     const half = this.#current;
-    const record = sealRecord(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
+    const record = encryptRecord(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
     const length = Buffer.alloc(4);
     length.writeUInt32BE(record.length);
     const batch = [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))];
@@ -257,7 +257,7 @@ function* readLoggedFiles(log: Descriptor, start: number): Generator<{ id: JobId
     const length = read(log, end, 4);
     const record =
       length.length === 4 ? read(log, end + 4, Math.min(length.readUInt32BE(), halfBytes)) : length;
-    const list = unseal(createSecretKey(key), nonceOf("batch", end), record);
+    const list = decrypt(createSecretKey(key), nonceOf("batch", end), record);
     if (list === undefined) return;
     end += 4 + record.length;
     for (const { id, slot, bytes, sum } of JSON.parse(list.toString()) as LoggedDocument[]) {

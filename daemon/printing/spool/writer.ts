@@ -3,12 +3,13 @@
 // `daemon/printing/spool/small-file-writer.ts`. A larger one is written as it arrives and synced at
 // intervals, so that the sync of another file never has to wait for gigabytes to be flushed.
 import { constants } from "node:fs";
-import { assert } from "../../domain/bug.ts";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Random } from "../../runtime/random.ts";
+import { assert } from "#domain/bug.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isDiskFull } from "#runtime/faults.ts";
+import type { Random } from "#runtime/random.ts";
 import {
   closeSynced,
   type Descriptor,
@@ -21,9 +22,8 @@ import {
 } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
 import type { SmallFileWriter } from "./small-file-writer.ts";
-import { type SpoolFileHeader, SpoolFileSealer } from "./spool-encryption.ts";
+import { SpoolFileEncryptor, type SpoolFileHeader } from "./spool-encryption.ts";
 import { roundUpToBlocks, type SpoolQuota } from "./spool-quota.ts";
-import { isDiskFull } from "../../runtime/faults.ts";
 
 export interface SpoolFile {
   /** Appends bytes, waiting if the disk is behind. After a refusal the file has been removed. */
@@ -61,7 +61,7 @@ export class SpoolWriter implements SpoolFile {
   /** The unencrypted chunks so far, while the document may still turn out to be small. */
   private plain: Uint8Array[] = [];
   /** Encrypts a document that is written as it arrives. */
-  private sealing: SpoolFileSealer | undefined;
+  private encryption: SpoolFileEncryptor | undefined;
   private file: Descriptor | undefined;
   /** Whether a file may exist that would have to be removed. */
   private begun = false;
@@ -83,7 +83,7 @@ export class SpoolWriter implements SpoolFile {
    * Syncs the header before any of the document arrives, so that an acknowledged Create-Job survives a crash.
    */
   async startDurable(): Promise<Refusal | undefined> {
-    return this.attempt("creating a spool file", () => this.flushDurably(this.seal()));
+    return this.attempt("creating a spool file", () => this.flushDurably(this.encrypt()));
   }
 
   async write(chunk: Uint8Array): Promise<Refusal | undefined> {
@@ -98,14 +98,14 @@ export class SpoolWriter implements SpoolFile {
     }
     this.take(chunk.length);
     this.bytes += chunk.length;
-    if (this.sealing) this.sealing.add(chunk);
+    if (this.encryption) this.encryption.add(chunk);
     else this.plain.push(chunk);
     if (this.bytes < bufferBytes) return undefined;
-    const sealing = this.seal();
-    if (sealing.waitingBytes < bufferBytes) return undefined;
+    const encryption = this.encrypt();
+    if (encryption.waitingBytes < bufferBytes) return undefined;
     return this.attempt("writing a document", async () => {
       await room.refresh();
-      await this.flush(sealing);
+      await this.flush(encryption);
     });
   }
 
@@ -119,7 +119,9 @@ export class SpoolWriter implements SpoolFile {
     }
     let document: { bytes: number; hash: string } | undefined;
     const refusal = await this.attempt("writing a document", async () => {
-      document = this.sealing ? await this.finishSealing(this.sealing, format) : await this.handOver(format);
+      document = this.encryption
+        ? await this.finishEncrypting(this.encryption, format)
+        : await this.handOver(format);
     });
     if (refusal) return refusal;
     assert(document, "a step without a failure has its result");
@@ -153,7 +155,7 @@ export class SpoolWriter implements SpoolFile {
     if (this.ended) return;
     this.ended = true;
     this.plain = [];
-    this.sealing = undefined;
+    this.encryption = undefined;
     this.close();
     this.settleTaken(0);
     // Ignore a failure to remove the file. The file is not marked as complete and its client was never told
@@ -168,12 +170,12 @@ export class SpoolWriter implements SpoolFile {
   }
 
   /** Switches to streaming: from now on the document is encrypted and written as it arrives. */
-  private seal(): SpoolFileSealer {
-    if (this.sealing) return this.sealing;
-    this.sealing = new SpoolFileSealer(this.parts.keys, this.parts.random).begin(this.cover);
-    for (const chunk of this.plain) this.sealing.add(chunk);
+  private encrypt(): SpoolFileEncryptor {
+    if (this.encryption) return this.encryption;
+    this.encryption = new SpoolFileEncryptor(this.parts.keys, this.parts.random).begin(this.cover);
+    for (const chunk of this.plain) this.encryption.add(chunk);
     this.plain = [];
-    return this.sealing;
+    return this.encryption;
   }
 
   /**
@@ -202,28 +204,28 @@ export class SpoolWriter implements SpoolFile {
     return this.file;
   }
 
-  private async flush(sealing: SpoolFileSealer): Promise<void> {
+  private async flush(encryption: SpoolFileEncryptor): Promise<void> {
     const file = await this.open();
-    await this.drain(sealing, file);
+    await this.drain(encryption, file);
     if (this.written - this.synced < syncEveryBytes) return;
     this.synced = this.written;
     await datasync(file);
   }
 
-  private async flushDurably(sealing: SpoolFileSealer): Promise<void> {
+  private async flushDurably(encryption: SpoolFileEncryptor): Promise<void> {
     const file = await this.open();
-    await this.drain(sealing, file);
+    await this.drain(encryption, file);
     await datasync(file);
     if (!this.entryDurable) await this.parts.directory.syncNewEntry();
     this.entryDurable = true;
   }
 
-  private async finishSealing(
-    sealing: SpoolFileSealer,
+  private async finishEncrypting(
+    encryption: SpoolFileEncryptor,
     format: DocumentFormat,
   ): Promise<{ bytes: number; hash: string }> {
-    const document = sealing.end(format);
-    await this.flushDurably(sealing);
+    const document = encryption.end(format);
+    await this.flushDurably(encryption);
     return document;
   }
 
@@ -236,8 +238,8 @@ export class SpoolWriter implements SpoolFile {
     return { bytes, hash };
   }
 
-  private async drain(sealing: SpoolFileSealer, file: Descriptor): Promise<void> {
-    this.written += await writeAll(file, sealing.take(), this.written);
+  private async drain(encryption: SpoolFileEncryptor, file: Descriptor): Promise<void> {
+    this.written += await writeAll(file, encryption.take(), this.written);
   }
 
   private take(bytes: number): void {

@@ -1,5 +1,5 @@
 // What can go wrong with Microsoft's and Google's services, by what an administrator must do about it. Pure.
-import { ConnectionError, isCertificateFailure } from "../../domain/boxes/connection-failure.ts";
+import { ConnectionError, isCertificateFailure } from "#domain/boxes/connection-failure.ts";
 
 /** The service was not reached, or cannot serve for now. */
 const serviceProblems = [

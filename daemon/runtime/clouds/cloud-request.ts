@@ -1,9 +1,9 @@
 // Makes one request to a service of Microsoft or Google, and reads its answer as a JSON object.
 import { type Clock, parseTimestamp } from "../clock.ts";
-import { findJsonExcess } from "../json-limits.ts";
+import { findJsonExcess } from "../formats/json-limits.ts";
+import { findBlockPage } from "../outgoing/block-page.ts";
 import { type HttpClient, type HttpRequest, readText } from "../outgoing/http-client.ts";
 import { CloudError, toCloudError } from "./cloud-problem.ts";
-import { findBlockPage } from "../outgoing/block-page.ts";
 
 export interface CloudParts {
   readonly http: HttpClient;

@@ -1,6 +1,6 @@
 // The grant by which a Google service account acts for a user: the request, and what its refusals mean.
 import { createPrivateKey, type KeyObject } from "node:crypto";
-import { parseLimitedJson } from "../json-limits.ts";
+import { parseLimitedJson } from "../formats/json-limits.ts";
 import { CloudError, type CloudProblem } from "./cloud-problem.ts";
 import type { CloudAnswer } from "./cloud-request.ts";
 

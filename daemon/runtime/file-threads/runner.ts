@@ -3,11 +3,11 @@
 import { on } from "node:events";
 import { Readable } from "node:stream";
 import { setEnvironmentData, Worker } from "node:worker_threads";
+import { placeUsage } from "#words/place-usage.ts";
 import { Fault } from "../faults.ts";
-import { readBody } from "../whole-body.ts";
+import { memoryQueue } from "../memory-queue.ts";
+import { readBody } from "../network/whole-body.ts";
 import type { ThreadMessage } from "./worker.ts";
-import { memoryTurns } from "../memory-turns.ts";
-import { placeUsage } from "../../words/place-usage.ts";
 
 export interface FileThreadOptions {
   /** Further input, in batches. The thread asks for one at a time. */
@@ -55,7 +55,7 @@ async function* runThread(
   input: object,
   { batches, onProgress }: FileThreadOptions,
 ): AsyncGenerator<Uint8Array, undefined> {
-  const endTurn = await memoryTurns.takeForThread();
+  const endTurn = await memoryQueue.takeForThread();
   setEnvironmentData("place-usage", placeUsage());
   const worker = new Worker(script, { workerData: input, resourceLimits }).once("exit", endTurn);
   const remaining = batches?.[Symbol.asyncIterator]();

@@ -2,7 +2,7 @@
 // the file.
 import { once } from "node:events";
 import { getEnvironmentData, type MessagePort, parentPort } from "node:worker_threads";
-import { setPlaceUsage } from "../../words/place-usage.ts";
+import { setPlaceUsage } from "#words/place-usage.ts";
 
 /** What the thread sends: its progress, a piece of the file, a request for more input, or its end. */
 export type ThreadMessage = { readonly part: number } | { readonly piece: Uint8Array } | "next-batch" | "end";

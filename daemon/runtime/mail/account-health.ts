@@ -1,5 +1,5 @@
 // Remembers how the last use of a mail account went. A result holds only while the account's settings stay.
-import { minuteMs } from "../../domain/time-units.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import type { MailAccount } from "./mail-accounts.ts";
 import { type MailFailure, mayPass } from "./mail-failure.ts";

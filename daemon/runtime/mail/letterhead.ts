@@ -1,5 +1,5 @@
 // Puts the establishment's name and logo on an outgoing mail.
-import { fitLogo, type Letterhead } from "../../domain/boxes/establishment.ts";
+import { fitLogo, type Letterhead } from "#domain/boxes/establishment.ts";
 import { escapeHtml } from "./html.ts";
 
 /** The mail embeds the logo under this id, because a recipient's mail client can seldom reach the box. */

@@ -1,7 +1,7 @@
 // The accounts at mail servers that the settings describe, and how the box signs in to one: with a password, or
 // with a token of Microsoft or Google (XOAUTH2).
-import type { Config } from "../../../config/index.ts";
-import { googleMailScope } from "../../words/mail-oauth.ts";
+import type { Config } from "#config/index.ts";
+import { googleMailScope } from "#words/problems/mail-oauth.ts";
 import { CloudError } from "../clouds/cloud-problem.ts";
 import type { CloudCredentials, CloudTokens } from "../clouds/cloud-tokens.ts";
 import { MailError } from "./mail-failure.ts";

@@ -1,10 +1,11 @@
 // Why a mail server took no mail or a mailbox was not read, by what an administrator must do about it. Pure.
-import type { CloudProblem } from "../clouds/cloud-problem.ts";
+
 import {
   classifyConnectionError,
   formatConnectionFailure,
   isCertificateFailure,
-} from "../../domain/boxes/connection-failure.ts";
+} from "#domain/boxes/connection-failure.ts";
+import type { CloudProblem } from "../clouds/cloud-problem.ts";
 
 export type MailProblem =
   | "not-set-up"

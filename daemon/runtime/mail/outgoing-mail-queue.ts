@@ -2,15 +2,15 @@
 // and listed if it cannot be delivered.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { minuteMs } from "../../domain/time-units.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import type { Clock } from "../clock.ts";
+import type { TextCipher } from "../crypto/text-encryption.ts";
 import { yieldToEventLoop } from "../event-loop.ts";
 import { replaceFile } from "../files.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../logs/log.ts";
 import { runEvery, type ScheduledTask } from "../periodic-tasks.ts";
 import { type Random, uuidv7 } from "../random.ts";
 import { createSerialQueue } from "../serial-queue.ts";
-import type { Sealing } from "../text-encryption.ts";
 import type { ServerNumber } from "./mail-accounts.ts";
 import type { MailFailure } from "./mail-failure.ts";
 import {
@@ -31,7 +31,7 @@ interface MailerParts extends ServerParts {
   /** The queue's own folder inside the data directory. */
   readonly directory: string;
   /** Encrypts queued mail, which names documents and people and may stay on disk for days. */
-  readonly secrets: Sealing;
+  readonly secrets: TextCipher;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -60,7 +60,7 @@ export class Mailer {
   readonly #task: ScheduledTask;
   readonly #ready: Promise<void>;
   readonly #servers: MailServers;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #turnedAway = { count: 0, lastAt: 0 };
   #refusalsInRow = 0;
   /** The mails that were given up since a server last accepted one. */
@@ -105,7 +105,7 @@ export class Mailer {
     const at = clock.now();
     if (this.isFull) {
       this.#turnedAway = { count: this.turnedAway + 1, lastAt: at };
-      await this.#inTurn(() =>
+      await this.#enqueue(() =>
         replaceFile(join(directory, turnedAwayFile), JSON.stringify(this.#turnedAway)),
       );
       return false;
@@ -306,7 +306,7 @@ export class Mailer {
    * write back what was erased meanwhile.
    */
   #change(id: string, change: (pending: PendingMail) => PendingMail | undefined): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const before = this.#mails.get(id);
       const after = before && change(before);
       if (after !== before) await (after ? this.#save(after) : this.#remove(id));
@@ -315,7 +315,7 @@ export class Mailer {
 
   async #save(mail: PendingMail): Promise<void> {
     await mkdir(this.#parts.directory, { recursive: true, mode: 0o700 });
-    await replaceFile(this.#file(mail.id), this.#parts.secrets.seal(JSON.stringify(mail)));
+    await replaceFile(this.#file(mail.id), this.#parts.secrets.encrypt(JSON.stringify(mail)));
     this.#mails.set(mail.id, mail);
   }
 
@@ -337,7 +337,7 @@ export class Mailer {
         const text = await readFile(join(directory, name), "utf8");
         try {
           // Earlier versions stored mail unencrypted.
-          const mail = JSON.parse(text.startsWith("{") ? text : (secrets.unseal(text) ?? "")) as PendingMail;
+          const mail = JSON.parse(text.startsWith("{") ? text : (secrets.decrypt(text) ?? "")) as PendingMail;
           this.#mails.set(mail.id, mail);
         } catch (error) {
           log.error("a mail cannot be read", { file: name, error });

@@ -1,5 +1,5 @@
 // A mail that waits in the queue: when its turn comes, and what a failure does to it. Pure.
-import { dayMs, hourMs, minuteMs } from "../../domain/time-units.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { isAboutOneMail, isSingledOut, type MailFailure } from "./mail-failure.ts";
 import type { Haste } from "./server-pace.ts";
 import type { Mail } from "./smtp.ts";

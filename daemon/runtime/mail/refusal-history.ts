@@ -1,5 +1,5 @@
 // Decides whether a server refuses one mail or all of them, from what it does with the others. Pure.
-import { minuteMs } from "../../domain/time-units.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import { isAboutOneMail, type MailFailure } from "./mail-failure.ts";
 
 /** When so many addresses are refused with no mail accepted in between, the cause may be in none of them. */

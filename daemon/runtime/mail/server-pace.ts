@@ -1,5 +1,5 @@
 // Learns from a mail server's answers how fast it takes mail, and how long to leave it alone after a refusal.
-import { dayMs, minuteMs, secondMs } from "../../domain/time-units.ts";
+import { dayMs, minuteMs, secondMs } from "#domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { isAboutOneMail, type MailFailure } from "./mail-failure.ts";
 

@@ -1,7 +1,7 @@
 // Sends mail through the configured mail servers, each at its own pace, failing over from one to the next.
-import type { Config } from "../../../config/index.ts";
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import { minuteMs } from "../../domain/time-units.ts";
+import type { Config } from "#config/index.ts";
+import type { Letterhead } from "#domain/boxes/establishment.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import { type Clock, waitAtMost } from "../clock.ts";
 import { createSerialQueue } from "../serial-queue.ts";
 import { AccountHealth, type AccountState } from "./account-health.ts";
@@ -46,7 +46,7 @@ interface Delivery {
 
 export class MailServers {
   readonly #parts: ServerParts;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #channels: readonly Channel[] = [];
   /** The client that carried the last mail. Its settings may have changed since. */
   #lastClient: SmtpClient | undefined;
@@ -88,7 +88,7 @@ export class MailServers {
 
   /** Tries the servers that are not paused, and returns undefined once one accepts the mail. */
   deliver(mail: Mail, id: string, haste: Haste = "none"): Promise<MailFailure | undefined> {
-    return this.#inTurn(() =>
+    return this.#enqueue(() =>
       tryEach(this.#listInTryOrder(), async (channel, later) => {
         if (channel.pace.pauseLeftMs(haste) > 0) return channel.pace.refusal;
         const times = later.some(({ pace }) => !pace.refusal) ? "withFallback" : "standard";
@@ -124,7 +124,7 @@ export class MailServers {
     this.#isClosed = true;
     for (const client of this.#trialClients) client.abort();
     for (const { client } of this.#listChannels()) client.close();
-    const delivered = this.#inTurn(async () => undefined);
+    const delivered = this.#enqueue(async () => undefined);
     if (!(await waitAtMost(this.#parts.clock, lastAnswerMs, delivered))) this.#lastClient?.abort();
   }
 

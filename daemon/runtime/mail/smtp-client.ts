@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import type SMTPConnection from "nodemailer/lib/smtp-connection";
-import { minuteMs, secondMs } from "../../domain/time-units.ts";
+import { minuteMs, secondMs } from "#domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { loadSiteAuthorities } from "../outgoing/site-authorities.ts";
 import { type MailAccount, type MailTokens, withSignIn } from "./mail-accounts.ts";

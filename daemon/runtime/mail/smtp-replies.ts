@@ -1,7 +1,7 @@
 // Reads an SMTP server's refusal. Its step and codes tell what it blames; its words only choose the advice. Pure.
 
 import type { MailAccount } from "./mail-accounts.ts";
-import { type MailFailure, type MailProblem, findConnectionError } from "./mail-failure.ts";
+import { findConnectionError, type MailFailure, type MailProblem } from "./mail-failure.ts";
 
 /** An error of Nodemailer, or of the socket. */
 export interface SmtpError extends Error {

@@ -1,6 +1,6 @@
 // A mail, and the form in which it is handed to an SMTP server.
 import type MimeNode from "nodemailer/lib/mime-node";
-import type { Letterhead } from "../../domain/boxes/establishment.ts";
+import type { Letterhead } from "#domain/boxes/establishment.ts";
 import { mailTextToHtml } from "./html.ts";
 import { addLetterhead, logoContentId } from "./letterhead.ts";
 

@@ -6,8 +6,8 @@ import { existsSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import { dirname, resolve, sep } from "node:path";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
-import { familyOf } from "../client-address.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { familyOf } from "../network/client-address.ts";
 
 /**
  * The only allowed ports below 1024, where system services listen. 35 is used by old print servers (CUPS

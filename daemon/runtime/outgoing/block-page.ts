@@ -1,5 +1,5 @@
 // Recognises the page that a web filter shows in the place of a server that answers only with data.
-import { ConnectionError } from "../../domain/boxes/connection-failure.ts";
+import { ConnectionError } from "#domain/boxes/connection-failure.ts";
 import { hostAndPortOf } from "./proxy-routing.ts";
 
 interface Answer {

@@ -5,26 +5,26 @@ import type { LookupFunction, Socket } from "node:net";
 import type { Readable } from "node:stream";
 import { getCACertificates } from "node:tls";
 import type { buildConnector, Dispatcher } from "undici";
-import type { Clock } from "../clock.ts";
-import { assertJsonWithinLimits } from "../json-limits.ts";
-import { readAtMost } from "../whole-body.ts";
 import {
-  chooseRoute,
-  type HttpRoute,
-  type RouteParts,
-  basicAuthorization,
-  hostAndPortOf,
-  type ProxyRoute,
-} from "./proxy-routing.ts";
-import { loadSiteAuthorities } from "./site-authorities.ts";
-import {
-  classifyConnectionError,
   ConnectionError,
   type ConnectionFailure,
   type ConnectionProblem,
-} from "../../domain/boxes/connection-failure.ts";
+  classifyConnectionError,
+} from "#domain/boxes/connection-failure.ts";
+import type { Clock } from "../clock.ts";
+import { assertJsonWithinLimits } from "../formats/json-limits.ts";
+import { readAtMost } from "../network/whole-body.ts";
 import { findBlockPage } from "./block-page.ts";
+import {
+  basicAuthorization,
+  chooseRoute,
+  type HttpRoute,
+  hostAndPortOf,
+  type ProxyRoute,
+  type RouteParts,
+} from "./proxy-routing.ts";
 import { connectToProxy, isProxyAnswer, openTunnel, proxyHeadersOf, toProxyRefusal } from "./proxy-tunnel.ts";
+import { loadSiteAuthorities } from "./site-authorities.ts";
 
 export interface HttpRequest {
   readonly method: string;

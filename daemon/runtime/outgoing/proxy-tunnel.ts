@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { request } from "node:http";
 import { connect, type Socket } from "node:net";
-import { ConnectionError, type ConnectionProblem } from "../../domain/boxes/connection-failure.ts";
-import { parseHostAndPort } from "../network-test.ts";
+import { ConnectionError, type ConnectionProblem } from "#domain/boxes/connection-failure.ts";
+import { parseHostAndPort } from "../network/network-test.ts";
 import type { ProxyRoute } from "./proxy-routing.ts";
 
 type AnswerHeaders = Readonly<Record<string, string | string[] | undefined>>;

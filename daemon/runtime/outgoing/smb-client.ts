@@ -4,10 +4,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { ScanProblem } from "../../domain/jobs/scan.ts";
+import { classifyConnectionError, formatConnectionFailure } from "#domain/boxes/connection-failure.ts";
+import type { ScanProblem } from "#domain/jobs/scans/scan.ts";
 import type { Clock } from "../clock.ts";
 import { findProgram } from "../sandbox.ts";
-import { classifyConnectionError, formatConnectionFailure } from "../../domain/boxes/connection-failure.ts";
 
 export interface SharedFolderAccess {
   /** `//server/share` */

@@ -1,5 +1,5 @@
 // The blocks that papers are made of: paragraphs, headings, lists, columns, drawings and the letterhead.
-import { fitLogo, type Letterhead } from "../../domain/boxes/establishment.ts";
+import { fitLogo, type Letterhead } from "#domain/boxes/establishment.ts";
 import { mainFont } from "./fonts.ts";
 import { breakIntoLines } from "./line-breaks.ts";
 import { grey, type Paper, type Place, sum, type TextStyle } from "./paper.ts";

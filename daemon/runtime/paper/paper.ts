@@ -1,13 +1,13 @@
 // A PDF of A4 pages while it is drawn, in every script that the machine has a font for. Drawing is slow and the
 // library is large, so only worker threads load this folder. All lengths are in points, from the top left.
 import PDFDocument from "pdfkit";
-import type { Logo } from "../../domain/boxes/establishment.ts";
+import type { Logo } from "#domain/boxes/establishment.ts";
+import { usualPaperPoints } from "#words/place-usage.ts";
 import { dateOf } from "../clock.ts";
 import { reorderVisually } from "../text-direction.ts";
 import { PdfFonts } from "./fonts.ts";
 import { drawQrPicture } from "./qr-picture.ts";
 import { type Piece, splitIntoPieces } from "./text-pieces.ts";
-import { usualPaperPoints } from "../../words/place-usage.ts";
 
 export const ink = "#1c2433";
 export const grey = "#475569";

@@ -1,6 +1,7 @@
 // Minimal types for PDFKit, which has none of its own.
 declare module "pdfkit" {
   import { Readable } from "node:stream";
+
   interface TextOptions {
     readonly lineBreak?: false;
     readonly baseline?: "alphabetic";

@@ -4,8 +4,8 @@ import {
   columns,
   drawing,
   keepWithNext,
-  paragraph,
   type ParagraphStyle,
+  paragraph,
   space,
   stack,
 } from "./blocks.ts";

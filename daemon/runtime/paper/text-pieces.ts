@@ -1,7 +1,8 @@
 // Splits a text into pieces of one font and one direction. PDFKit joins the letters within a piece, but knows
 // neither fallback fonts nor the order of words that run from right to left.
-import { mainFont, type PdfFonts } from "./fonts.ts";
+
 import { bidi } from "../text-direction.ts";
+import { mainFont, type PdfFonts } from "./fonts.ts";
 
 interface Run {
   readonly font: string;

@@ -1,6 +1,6 @@
 // Parses spreadsheet cells with amounts, yes/no answers and dates in the ways that people write them. Pure.
-import type { Money } from "../../domain/money/money.ts";
-import { readAmount } from "../../words/format.ts";
+import type { Money } from "#domain/money/money.ts";
+import { readAmount } from "#words/format.ts";
 
 /** Normalises a header for comparison: lower-case letters and digits only, without accents. */
 export const normalizeHeader = (text: string): string =>

@@ -2,8 +2,8 @@
 import { isUtf8 } from "node:buffer";
 import { finished } from "node:stream/promises";
 import { type Parser, parse } from "csv-parse";
-import { maxLines, maxRowLength, SheetRefused } from "./sheet-limits.ts";
 import type { SheetRow } from "./sheet.ts";
+import { maxLines, maxRowLength, SheetRefused } from "./sheet-limits.ts";
 
 const sliceBytes = 32 * 1024;
 

@@ -1,7 +1,7 @@
 // Parses a visible sheet of an ODS file into rows, a slice at a time (OpenDocument 1.3, part 3, section 9).
 import { findDamage } from "./damage.ts";
-import { maxCellLength, maxColumns, maxRows, maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice, SheetRow } from "./sheet.ts";
+import { maxCellLength, maxColumns, maxRows, maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import type { ZipEntry } from "./workbook-archive.ts";
 import { formatNumber } from "./workbook-formats.ts";
 import { type Attributes, decode, walkPart, type XmlListener } from "./workbook-xml.ts";

@@ -4,8 +4,8 @@ import { readOpenDocumentRows } from "./open-document.ts";
 import { isWorkbook, type SheetChoice, type SheetRow } from "./sheet.ts";
 import { maxCellLength, maxColumns, maxPaddedColumns, maxRowLength, SheetRefused } from "./sheet-limits.ts";
 import { findSiecleExport, readSiecleRows } from "./siecle-export.ts";
-import { listEntries } from "./workbook-archive.ts";
 import { readWorkbookRows } from "./workbook.ts";
+import { listEntries } from "./workbook-archive.ts";
 
 /** The characters and cells after which a batch is full. */
 const batchLength = 32 * 1024;

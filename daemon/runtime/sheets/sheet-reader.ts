@@ -2,11 +2,11 @@
 // responsive.
 import { on } from "node:events";
 import { Worker } from "node:worker_threads";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { Clock } from "../clock.ts";
 import { yieldToEventLoop } from "../event-loop.ts";
 import { holdHeapGrowth } from "../memory.ts";
-import { maxUploadBytes, type SheetProblem, SheetRefused } from "./sheet-limits.ts";
+import { memoryQueue } from "../memory-queue.ts";
 import {
   collectRows,
   isWorkbook,
@@ -15,8 +15,8 @@ import {
   type SheetNames,
   type SheetRow,
 } from "./sheet.ts";
+import { maxUploadBytes, type SheetProblem, SheetRefused } from "./sheet-limits.ts";
 import type { SheetMessage } from "./sheet-thread.ts";
-import { memoryTurns } from "../memory-turns.ts";
 
 type Upload = AsyncIterable<Uint8Array> | readonly Uint8Array[];
 
@@ -102,7 +102,7 @@ async function* receiveBatches(
   clock: Clock,
   { place = 0, onSheets }: SheetChoice,
 ): AsyncGenerator<readonly SheetRow[]> {
-  const endTurn = await memoryTurns.takeForThread();
+  const endTurn = await memoryQueue.takeForThread();
   const worker = new Worker(new URL("./sheet-thread.ts", import.meta.url), {
     workerData: { bytes, place },
     transferList: [bytes.buffer],

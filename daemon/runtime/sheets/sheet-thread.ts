@@ -2,9 +2,9 @@
 // rows and waits until the main thread has taken it in, so that the rows are never in memory twice.
 import { once } from "node:events";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import { readRowBatches } from "./sheet-parser.ts";
-import { problemOf, type SheetProblem } from "./sheet-limits.ts";
 import type { SheetNames, SheetRow } from "./sheet.ts";
+import { problemOf, type SheetProblem } from "./sheet-limits.ts";
+import { readRowBatches } from "./sheet-parser.ts";
 
 export type SheetMessage = readonly SheetRow[] | SheetProblem | "end" | SheetNames;
 

@@ -1,6 +1,7 @@
 // Reads the XML export of pupils of SIECLE, the register of French secondary schools, as the rows of a list.
-import { maxCellLength, maxRows, maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
+
 import { isWorkbook, type SheetRow } from "./sheet.ts";
+import { maxCellLength, maxRows, maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import { listEntries, unpackEntry, type ZipEntry } from "./workbook-archive.ts";
 import { type Attributes, walkPart, type XmlListener } from "./workbook-xml.ts";
 

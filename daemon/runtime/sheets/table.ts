@@ -1,7 +1,7 @@
 // A spreadsheet with its columns mapped to fields, and the checks that every row of every list must pass.
-import { defined } from "../../domain/defined.ts";
-import type { LongWork } from "../../domain/long-work.ts";
-import type { Refusal } from "../../domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { type Damage, findDamage, isUnroundedLongNumber, unwrapDateLike, type ValueKind } from "./damage.ts";
 import type { SheetRow } from "./sheet.ts";
 

@@ -1,5 +1,5 @@
 // Finds out how the cells of a workbook show their numbers (ECMA-376, part 1, 18.8.30 and 18.8.31).
-import { dayMs } from "../../domain/time-units.ts";
+import { dayMs } from "#domain/time-units.ts";
 import { SheetRefused } from "./sheet-limits.ts";
 import type { ZipEntry } from "./workbook-archive.ts";
 import { decode, readPart } from "./workbook-xml.ts";

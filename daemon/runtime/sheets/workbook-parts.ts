@@ -1,7 +1,7 @@
 // Finds the parts of a workbook by the relationships between them (ECMA-376, part 2, section 9.3).
 import { posix } from "node:path";
-import { maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice } from "./sheet.ts";
+import { maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import { toEntryName, type ZipEntry } from "./workbook-archive.ts";
 import type { FirstYear } from "./workbook-formats.ts";
 import { decode, readPart } from "./workbook-xml.ts";

@@ -1,6 +1,6 @@
 // Reads an XML part of a workbook as a series of tags and texts, without holding the part in memory.
 import { Parser } from "saxen";
-import { decodeEntities } from "../xml-entities.ts";
+import { decodeEntities } from "../formats/xml-entities.ts";
 import { SheetRefused } from "./sheet-limits.ts";
 import { unpackEntry, type ZipEntry } from "./workbook-archive.ts";
 

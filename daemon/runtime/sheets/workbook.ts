@@ -1,8 +1,8 @@
 // Parses a visible sheet of an XLSX file into rows, a slice at a time. Libraries for XLSX hold a whole sheet
 // in memory, several times over.
 import { findDamage } from "./damage.ts";
-import { maxColumns, maxLines, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice, SheetRow } from "./sheet.ts";
+import { maxColumns, maxLines, SheetRefused } from "./sheet-limits.ts";
 import type { ZipEntry } from "./workbook-archive.ts";
 import {
   exactDigits,

@@ -1,7 +1,7 @@
 // Verifies the signature of a whole XML document while it streams by. The signature libraries need the document
 // as a tree, which for a federation's list would take gigabytes.
 import { createHash, type KeyObject, verify } from "node:crypto";
-import { childNamed, type XmlElement } from "../xml.ts";
+import { childNamed, type XmlElement } from "../formats/xml.ts";
 import { createCanonicalWriter, type InclusivePrefixes } from "./canonical.ts";
 import {
   attributeOf,

@@ -1,6 +1,6 @@
 // Splits XML that arrives in pieces into tags and texts, in bounded memory. Unlike the XML libraries, it keeps
 // all that a signature covers: prefixes, namespace declarations and processing instructions.
-import { decodeEntities } from "../xml-entities.ts";
+import { decodeEntities } from "../formats/xml-entities.ts";
 
 export type XmlAttribute = readonly [name: string, value: string];
 

@@ -1,6 +1,6 @@
 // Lists the records that a command has changed, each as it was and as it will be.
-import type { Key, Prefix, Records } from "../keys.ts";
-import type { View } from "../transaction-view.ts";
+import type { Key, Prefix, Records } from "../storage/keys.ts";
+import type { View } from "../storage/transaction-view.ts";
 
 export interface RecordChange<R> {
   readonly before: R | undefined;

@@ -1,12 +1,13 @@
 // Defines the type of a command table, which maps each command's name to its handler and rules. Each file
 // that handles commands declares the commands' types in one interface, and their handlers and rules in one
 // such table. `command-list.ts` lists all the tables.
-import type { CommandId } from "../../domain/ids.ts";
-import type { Actor, MoneyRow } from "../../domain/money/ledger.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { Permission } from "../../domain/access/role-permissions.ts";
-import type { Safeguards } from "../../domain/access/safeguards.ts";
-import type { View } from "../transaction-view.ts";
+
+import type { Permission } from "#domain/access/role-permissions.ts";
+import type { Safeguards } from "#domain/access/safeguards.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { Actor, MoneyRow } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { View } from "../storage/transaction-view.ts";
 
 /** Fields that every command has. */
 export interface CommandHeader<Name = string> {

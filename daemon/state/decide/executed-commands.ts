@@ -1,10 +1,10 @@
 // Gives a place in the ledger to commands that wrote no row under their id. The ledger then stops their
 // repeats, so the store can forget their results (idempotency records).
-import { type CommandId, executedCommandId } from "../../domain/ids.ts";
-import { isRefusal } from "../../domain/refusal.ts";
-import { keys } from "../keys.ts";
-import type { View } from "../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "./command-table.ts";
+import { type CommandId, executedCommandId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "../storage/keys.ts";
+import type { View } from "../storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "./command-table.ts";
 import { isRecordedAsExecuted } from "./repeated-commands.ts";
 
 export interface ExecutedCommands {

@@ -1,26 +1,27 @@
 // The entry point for deciding commands. Pure: it reads individual keys of the replicated state, and writes
 // only through the view that it is given.
-import type { CommandId } from "../../domain/ids.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "../../domain/access/safeguards.ts";
+
+import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/access/safeguards.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
 import { featureLevelOf, ownFeatureLevel } from "../feature-levels.ts";
-import { keys } from "../keys.ts";
-import type { View } from "../transaction-view.ts";
+import { keys } from "../storage/keys.ts";
+import type { View } from "../storage/transaction-view.ts";
 import { recordAccountControl } from "./access/account-control.ts";
-import { decideLocalChange } from "./access/local-changes.ts";
-import { recordFormerIdentifiers } from "./people/former-identifiers.ts";
-import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
+import { recordCredentialSetters } from "./access/credential-setters.ts";
 import { listEffects } from "./access/effect-table.ts";
 import { checkNoEscalation } from "./access/escalation.ts";
-import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
+import { findLimitedReach } from "./access/limited-reach.ts";
+import { decideLocalChange } from "./access/local-changes.ts";
 import { checkOperatorPermission, paysOutVoucher } from "./access/operator-permissions.ts";
 import { checkNamedInReach, checkRowsInReach } from "./access/operator-reach.ts";
-import { findLimitedReach } from "./access/limited-reach.ts";
-import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
-import { recordCredentialSetters } from "./access/credential-setters.ts";
+import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
+import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
+import { recordFormerIdentifiers } from "./people/former-identifiers.ts";
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
+import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
 
 /**
  * Returns a command's outcome and leaves the command's writes in the view. If the command is refused, the
@@ -92,7 +93,7 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   return outcome;
 }
 
-/** Decides a command, and refuses it if what it wrote needs a fresh proof or an approval that it lacks. */
+/** Decides a command, and refuses it if what it wrote needs re-authentication or an approval that it lacks. */
 function decideWithinSafeguards(command: Command, context: DecisionContext): Outcome {
   const { view, safeguards } = context;
   const outcome = authorizeAndDecide(command, context);

@@ -1,11 +1,11 @@
 // Adapts `decide` to a store that holds its values as JSON text.
-import { isRefusal } from "../../domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
-import { type Key, keys } from "../keys.ts";
-import { listTextWrites, mayBeLong, parseStored } from "../long-records.ts";
-import { isTableHead } from "../table-records.ts";
-import { hasTables } from "../tables.ts";
-import { type EarlierRows, type ReadRecord, type Stamp, View } from "../transaction-view.ts";
+import { type Key, keys } from "../storage/keys.ts";
+import { listTextWrites, mayBeLong, parseStored } from "../storage/long-records.ts";
+import { isTableHead } from "../storage/table-records.ts";
+import { hasTables } from "../storage/tables.ts";
+import { type EarlierRows, type ReadRecord, type Stamp, View } from "../storage/transaction-view.ts";
 import { decide } from "./index.ts";
 import { checkStoreLimits, transactionLimits } from "./store-limits.ts";
 

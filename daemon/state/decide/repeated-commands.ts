@@ -1,12 +1,12 @@
 // Answers a repeated command whose stored result (its idempotency record) has already been deleted. The
 // answer is rebuilt from the command's ledger rows, without executing the command again.
-import { defined } from "../../domain/defined.ts";
-import { type CommandId, executedCommandId, type UserId } from "../../domain/ids.ts";
-import { isMoneyRow, type MoneyRow, type Row } from "../../domain/money/ledger.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { View } from "../transaction-view.ts";
-import { keys } from "../keys.ts";
+import { defined } from "#domain/defined.ts";
+import { type CommandId, executedCommandId, type UserId } from "#domain/ids.ts";
+import { isMoneyRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "../storage/keys.ts";
+import type { View } from "../storage/transaction-view.ts";
 
 /**
  * Returns a fingerprint of a command's content, used to tell a repeat from a different command with the same

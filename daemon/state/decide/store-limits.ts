@@ -1,10 +1,10 @@
 // Refuses a command whose transaction the store would not take, so that its sender gets a sentence.
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
-import { keys } from "../keys.ts";
-import { mayBeLong } from "../long-records.ts";
-import { hasTables } from "../tables.ts";
-import type { View } from "../transaction-view.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { keys } from "../storage/keys.ts";
+import { mayBeLong } from "../storage/long-records.ts";
+import { hasTables } from "../storage/tables.ts";
+import type { View } from "../storage/transaction-view.ts";
 
 /** The same figures as `storeLimits` in `cluster/store.ts`, which this folder may not import. */
 export const transactionLimits = {

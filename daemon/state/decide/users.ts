@@ -1,10 +1,10 @@
 // Finds the users that commands and records name.
-import type { UserId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/jobs/job.ts";
-import type { User } from "../../domain/people/user.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
-import { keys } from "../keys.ts";
-import type { KeyReader } from "../transaction-view.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "../storage/keys.ts";
+import type { KeyReader } from "../storage/transaction-view.ts";
 
 export function findOpenUser(view: KeyReader, id: UserId): User | Refusal {
   const user = view.get(keys.user(id));

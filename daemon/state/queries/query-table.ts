@@ -1,11 +1,12 @@
 // The type of an entry in a query table. Each file of this folder declares the types of its queries in one
 // interface, and their handlers in one table. `query-list.ts` lists all the tables.
-import type { Scanner } from "../../domain/jobs/scan.ts";
-import type { BoxId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
-import type { Permission, Reach } from "../../domain/access/role-permissions.ts";
-import type { Ownership } from "../ownership.ts";
-import type { StateReader } from "../reader.ts";
+
+import type { Permission, Reach } from "#domain/access/role-permissions.ts";
+import type { BoxId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Scanner } from "#domain/jobs/scans/scan.ts";
+import type { Ownership } from "../access/ownership.ts";
 import type { Signatures } from "../decide/command-table.ts";
+import type { StateReader } from "../storage/reader.ts";
 
 /** The query `N` of the interface `T`. */
 export type QueryOf<T extends Signatures<T>, N extends keyof T = keyof T> = N extends unknown

@@ -1,7 +1,8 @@
 // The rules that most queries use to limit their answers to an operator's sites and departments.
-import type { PrinterName, UserId } from "../../domain/ids.ts";
+
+import type { Reach } from "#domain/access/role-permissions.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
 import type { OperatorScope } from "./query-table.ts";
-import type { Reach } from "../../domain/access/role-permissions.ts";
 
 interface OfUser {
   readonly user?: UserId;

@@ -1,5 +1,5 @@
 // English texts for the parts that all web pages share, the sign-in form and the portal.
-import { minPasswordLength } from "../../domain/access/password-length.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
 
 export const pages = {
   "page.language": "Language",

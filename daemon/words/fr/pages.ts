@@ -1,5 +1,5 @@
 // French texts for the parts that all web pages share, the sign-in form and the portal.
-import { minPasswordLength } from "../../domain/access/password-length.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
 import type { pages as english } from "../en/pages.ts";
 import type { Translation } from "../shape.ts";
 

@@ -1,6 +1,6 @@
 // The driver for two-line character displays on a serial line, which show a terminal's messages.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
+import { defineDriver } from "#devices/define.ts";
 import { displayInitBytes, encodeDisplayLines } from "./codec.ts";
 
 export const twoLineDisplay = defineDriver({

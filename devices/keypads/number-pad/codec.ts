@@ -1,7 +1,7 @@
 // Decodes the HID reports of USB number pads into key presses. Pure.
 
-import type { PadKey } from "../../pad-key.ts";
-import { findKeyPresses, type KeyPress, type PressedKeys } from "../../transport/keyboard-report.ts";
+import type { PadKey } from "#devices/pad-key.ts";
+import { findKeyPresses, type KeyPress, type PressedKeys } from "#devices/transport/keyboard-report.ts";
 
 export interface DecodedKeys {
   readonly down: PressedKeys;

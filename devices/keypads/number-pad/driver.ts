@@ -1,8 +1,8 @@
 // The driver for USB number pads, on which codes and PINs are typed. Each key is passed on at once; none is
 // stored, counted or logged.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
-import { nothingDown } from "../../transport/keyboard-report.ts";
+import { defineDriver } from "#devices/define.ts";
+import { nothingDown } from "#devices/transport/keyboard-report.ts";
 import { decodePadKeys } from "./codec.ts";
 
 export const numberPad = defineDriver({

@@ -1,8 +1,8 @@
 // The driver for card dispensers that are wired to an isolated I/O module: a relay requests a card, one input
 // counts the cards dispensed, and another signals that none are left.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
-import { toDeviceFault } from "../../faults.ts";
+import { defineDriver } from "#devices/define.ts";
+import { toDeviceFault } from "#devices/faults.ts";
 
 const contact = z.int().min(0).max(15);
 

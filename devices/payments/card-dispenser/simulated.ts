@@ -1,6 +1,6 @@
 // A simulated card dispenser, which reads the numbers of its cards itself.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
+import { defineDriver } from "#devices/define.ts";
 
 const firstCardNumber = 0x5eed_0001;
 

@@ -1,7 +1,7 @@
 // The serial bus that all ccTalk devices of a terminal share. Sends one request at a time, ignores the
 // request's echo on the bus, and retries if no complete reply arrives.
-import type { Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";
 import { type CctalkFrame, type ChecksumKind, decodeFrame, encodeFrame, hostAddress } from "./codec.ts";

@@ -1,9 +1,9 @@
 // The driver for ccTalk: a coin acceptor, a bill validator and hoppers on one serial line.
 import { z } from "zod";
-import type { CashControls, CashPosition, CashReports } from "../../cash.ts";
-import { defineDriver } from "../../define.ts";
-import type { Closable, Ports, Timers } from "../../driver-interface.ts";
-import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import type { CashControls, CashPosition, CashReports } from "#devices/cash.ts";
+import { defineDriver } from "#devices/define.ts";
+import type { Closable, Ports, Timers } from "#devices/driver-interface.ts";
+import { DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import { CctalkBus, lineSettings } from "./bus.ts";
 import { CoinHopper } from "./hopper.ts";
 import { MoneyIntake } from "./intake.ts";

@@ -1,8 +1,8 @@
 // A ccTalk hopper, which pays out coins of one value and counts them. Before the hopper is relied on, a trial
 // payout of zero coins verifies its PIN and the security bytes (the "key") that its payout command needs.
-import type { Hopper } from "../../cash.ts";
-import type { Timers } from "../../driver-interface.ts";
-import { type DeviceFault, toDeviceFault } from "../../faults.ts";
+import type { Hopper } from "#devices/cash.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { type DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";
 import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";

@@ -1,8 +1,8 @@
 // One coin acceptor or bill validator on the ccTalk bus. This code lets it accept money, and uses the
 // device's own counters to report each coin and note exactly once.
-import type { CashPosition, CashTaken } from "../../cash.ts";
-import type { Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import type { CashPosition, CashTaken } from "#devices/cash.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import { sleep } from "../sleep.ts";
 import { faultAt, readTwice } from "./bus.ts";
 import {

@@ -1,6 +1,6 @@
 // A simulated coin acceptor, bill validator and hoppers; a command inserts coins. The real driver talks ccTalk
 // to them.
-import { defineDriver } from "../../define.ts";
+import { defineDriver } from "#devices/define.ts";
 import { cctalkOptions, openCctalk } from "./driver.ts";
 import { CashMachine } from "./machine.ts";
 

@@ -1,5 +1,5 @@
 // Finds which devices are on a ccTalk line, by a simple poll of each address that their kinds have by default.
-import type { Ports, SerialLine, Timers } from "../../driver-interface.ts";
+import type { Ports, SerialLine, Timers } from "#devices/driver-interface.ts";
 import { CctalkBus, lineSettings, simplePoll } from "./bus.ts";
 import type { ChecksumKind } from "./codec.ts";
 

@@ -1,6 +1,6 @@
 // The serial connection to a Qibixx MDB adapter: sends commands, and waits for the reply lines.
-import type { Ports, SerialLine, Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import type { Ports, SerialLine, Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import { emptyLineBuffer, splitAdapterLines } from "./codec.ts";
 
 /** The adapter is on USB, where the baud rate does not matter. */

@@ -2,7 +2,7 @@
 // vending-machine bus, through a Qibixx adapter, with the box in the role of the vending machine. An MDB sale
 // has one amount, which is captured or refunded in full.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
+import { defineDriver } from "#devices/define.ts";
 import { MdbAdapter } from "./adapter.ts";
 import { CashlessMaster } from "./cashless-master.ts";
 import { parseReaderLine, type ReaderLine } from "./codec.ts";

@@ -2,9 +2,9 @@
 // vending machine. The adapter keeps its state when the daemon restarts, so that state is read before
 // anything is sent. The reader is never reset during a sale, because MDB treats a reset after an approval as
 // a successful sale.
-import type { CardPayControls } from "../../cashless.ts";
-import type { Timers } from "../../driver-interface.ts";
-import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import type { CardPayControls } from "#devices/cashless.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import { sleep } from "../sleep.ts";
 import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
 import { formatMdbAmount, isOtherCurrency, type ReaderLine, type ReaderState } from "./codec.ts";

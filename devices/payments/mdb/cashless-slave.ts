@@ -1,9 +1,9 @@
 // Acts as a vending machine's card reader, through the MDB adapter's cashless slave mode. The adapter keeps
 // its state when the daemon restarts, and cannot be asked for that state. So at startup the driver first
 // waits for the adapter to report how an open sale ended, and then switches the adapter off and on.
-import type { VendingControls, VendingOutcome, VendingReports } from "../../cashless.ts";
-import type { Timers } from "../../driver-interface.ts";
-import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import type { VendingControls, VendingOutcome, VendingReports } from "#devices/cashless.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
 import { formatMdbAmount, type MachineLine, type MachineState } from "./codec.ts";
 

@@ -1,7 +1,7 @@
 // The driver for vending machines, over MDB through a Qibixx adapter. The box acts as the machine's card
 // reader, and pays from the user's credit.
 import { z } from "zod";
-import { defineDriver } from "../../define.ts";
+import { defineDriver } from "#devices/define.ts";
 import { MdbAdapter } from "./adapter.ts";
 import { CashlessSlave } from "./cashless-slave.ts";
 import { type MachineLine, parseMachineLine } from "./codec.ts";

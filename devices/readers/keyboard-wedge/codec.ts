@@ -4,7 +4,7 @@ import {
   type KeyPress,
   nothingDown,
   type PressedKeys,
-} from "../../transport/keyboard-report.ts";
+} from "#devices/transport/keyboard-report.ts";
 
 /**
  * The keyboard layout that the card reader is set to. The reader sends key positions, not characters, so

@@ -3,9 +3,9 @@
 // rf IDEAS reader can be set to "SDK mode", in which it still appears as a keyboard but types nothing. Such a
 // reader is polled for cards instead.
 import { z } from "zod";
-import { readerOptions } from "../../card-options.ts";
-import { closeOnFailure } from "../../card-polling.ts";
-import { defineDriver } from "../../define.ts";
+import { readerOptions } from "#devices/card-options.ts";
+import { closeOnFailure } from "#devices/card-polling.ts";
+import { defineDriver } from "#devices/define.ts";
 import { applyKeyReport, endTextOnSilence, isTyping, nothingTyped, type TypedTexts } from "./codec.ts";
 import { detectPcProxMode, pollPcProx, watchForSdkMode } from "./pcprox.ts";
 

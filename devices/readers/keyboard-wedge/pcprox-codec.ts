@@ -1,6 +1,6 @@
 // Encodes and decodes the feature reports of rf IDEAS readers (pcProx, WAVE ID): an eight-byte command, then
 // an eight-byte response. Pure.
-import { hexOfBits, type Sighting } from "../../card-debounce.ts";
+import { hexOfBits, type Sighting } from "#devices/card-debounce.ts";
 
 export const reportBytes = 8;
 

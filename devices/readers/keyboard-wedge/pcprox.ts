@@ -1,8 +1,8 @@
 // Polls an rf IDEAS reader that is in SDK mode, in which it does not type card numbers. Its configuration is
 // read, never written.
-import { pollCards, type ReaderContext } from "../../card-polling.ts";
-import type { Closable, HidDevice, Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import { pollCards, type ReaderContext } from "#devices/card-polling.ts";
+import type { Closable, HidDevice, Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import {
   decodeCard,
   decodeTimes,

@@ -1,8 +1,8 @@
 // The driver for readers on the network that write a line for each card, and for serial readers behind a
 // converter to Ethernet.
-import { readerOptions } from "../../card-options.ts";
-import { defineDriver } from "../../define.ts";
-import { emptyLine, splitReaderLines } from "../../transport/text-lines.ts";
+import { readerOptions } from "#devices/card-options.ts";
+import { defineDriver } from "#devices/define.ts";
+import { emptyLine, splitReaderLines } from "#devices/transport/text-lines.ts";
 
 export const networkLine = defineDriver({
   name: "network-line",

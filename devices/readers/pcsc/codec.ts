@@ -1,6 +1,6 @@
 // Extracts a card's number at a PC/SC reader. The number comes from the card's ATR (answer to reset), or from
 // its response to the Get Data command (PC/SC part 3). All bytes are passed as hexadecimal strings. Pure.
-import { hexOfBits, type Sighting, sightingOfUid } from "../../card-debounce.ts";
+import { hexOfBits, type Sighting, sightingOfUid } from "#devices/card-debounce.ts";
 
 /** The Get Data command for a contactless card's UID. The reader answers it, not the card. */
 export const getUidCommand = "FFCA000000";

@@ -1,11 +1,11 @@
 // The driver for contactless readers that pcscd serves, such as ACS's ACR122U and HID's Omnikey. It reads
 // serial numbers, and writes to no card.
-import type { Sighting } from "../../card-debounce.ts";
-import { readerOptions } from "../../card-options.ts";
-import { closeOnFailure, pollCards } from "../../card-polling.ts";
-import { defineDriver } from "../../define.ts";
-import type { InsertedCard, PcscReader } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import type { Sighting } from "#devices/card-debounce.ts";
+import { readerOptions } from "#devices/card-options.ts";
+import { closeOnFailure, pollCards } from "#devices/card-polling.ts";
+import { defineDriver } from "#devices/define.ts";
+import type { InsertedCard, PcscReader } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import { decodeProximityAtr, decodeUid, getUidCommand } from "./codec.ts";
 
 const acs = 0x072f;

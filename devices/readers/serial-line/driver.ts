@@ -2,12 +2,12 @@
 // ELATEC TWN4 with Simple Protocol firmware must be polled instead, although it has the same USB ids as a
 // TWN4 that sends lines.
 import { z } from "zod";
-import { readerOptions } from "../../card-options.ts";
-import { closeOnFailure } from "../../card-polling.ts";
-import { defineDriver } from "../../define.ts";
-import { DeviceFault } from "../../faults.ts";
-import type { FoundPort } from "../../transport/port.ts";
-import { emptyLine, splitReaderLines } from "../../transport/text-lines.ts";
+import { readerOptions } from "#devices/card-options.ts";
+import { closeOnFailure } from "#devices/card-polling.ts";
+import { defineDriver } from "#devices/define.ts";
+import { DeviceFault } from "#devices/faults.ts";
+import type { FoundPort } from "#devices/transport/port.ts";
+import { emptyLine, splitReaderLines } from "#devices/transport/text-lines.ts";
 import { Twn4Link } from "./twn4.ts";
 import { isVersionResponse } from "./twn4-codec.ts";
 

@@ -1,6 +1,6 @@
 // ELATEC's Simple Protocol for the TWN4, in ASCII without CRC: a line of hexadecimal digits answers each
 // command. PURE.
-import { hexOfBits, type Sighting, sightingOfUid } from "../../card-debounce.ts";
+import { hexOfBits, type Sighting, sightingOfUid } from "#devices/card-debounce.ts";
 
 export const twn4Commands = {
   getVersion: "0004FF",

@@ -1,7 +1,7 @@
 // Polls an ELATEC TWN4 with Simple Protocol firmware, which sends nothing unless it is asked.
-import { pollCards, type ReaderContext } from "../../card-polling.ts";
-import type { Closable, SerialLine, Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import { pollCards, type ReaderContext } from "#devices/card-polling.ts";
+import type { Closable, SerialLine, Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import {
   decodeResponse,
   decodeSearch,

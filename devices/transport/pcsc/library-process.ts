@@ -3,8 +3,8 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { getCompileCacheDir } from "node:module";
 import { fileURLToPath } from "node:url";
-import type { Timers } from "../../driver-interface.ts";
-import { DeviceFault } from "../../faults.ts";
+import type { Timers } from "#devices/driver-interface.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import { type CallResponse, type PcscCalls, pcscCodes } from "./messages.ts";
 
 const program = fileURLToPath(new URL("./pcsc-child.ts", import.meta.url));

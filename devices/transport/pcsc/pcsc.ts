@@ -2,8 +2,8 @@
 // reader, and one that lists readers while a search is going on. On a machine without pcscd none is started.
 import { access } from "node:fs/promises";
 import { connect } from "node:net";
-import type { InsertedCard, PcscReader, Timers } from "../../driver-interface.ts";
-import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import type { InsertedCard, PcscReader, Timers } from "#devices/driver-interface.ts";
+import { DeviceFault, toDeviceFault } from "#devices/faults.ts";
 import { LibraryProcess } from "./library-process.ts";
 import { pcscCodes, type SlotState } from "./messages.ts";
 import { type FoundPcscReader, joinReaders, type Slot, type UsbReader } from "./readers.ts";

@@ -1,6 +1,6 @@
 // Matches the card slots that pcscd reports with the USB devices that the kernel reports. The result is a
 // list of physical card readers, each with one or more slots. Pure.
-import { DeviceFault } from "../../faults.ts";
+import { DeviceFault } from "#devices/faults.ts";
 import type { FoundPort } from "../port.ts";
 
 export interface UsbReader {

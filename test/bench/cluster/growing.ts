@@ -1,7 +1,7 @@
 // Benchmarks growing a cluster from one box to three. Measures the time from issuing a new box's join token
 // until that box has copied the whole state, and the memory of an observer (a box that does not vote).
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { Boxes } from "../../e2e/boxes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Boxes } from "#test/e2e/support/boxes.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
 import { idleMemoryMb } from "../idle-memory.ts";
 import {

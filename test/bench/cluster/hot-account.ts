@@ -1,17 +1,18 @@
 // Benchmarks contention on one account. The users of one department release jobs at the same time through the
 // cluster's leader, while three boxes replicate the state and the ledger. The baseline sends the same
 // transactions straight to the boxes' etcd. Both timings end when every box has copied the transactions.
-import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
-import type { Health } from "../../../daemon/boxes/health-polling.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../daemon/domain/jobs/reservation.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { startEtcds } from "../../fakes/etcd.ts";
+
+import type { Health } from "#boxes/health-polling.ts";
+import type { DecidedOutcome, StateStore, Transaction } from "#cluster/index.ts";
+import type { BoxId, JobId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { startEtcds } from "#test/fakes/etcd.ts";
 import type { Figure } from "../figure.ts";
 import { joinAsMember, type Member, newToken } from "./member.ts";
 import { department, findExecutorBox, forEachConcurrently, openStoreOf, type Site } from "./site.ts";

@@ -3,9 +3,9 @@
 // cluster's accounts.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { Boxes } from "../../e2e/boxes.ts";
+import { money } from "#domain/money/money.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Boxes } from "#test/e2e/support/boxes.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
 import { boxPlanAt, department, forEachConcurrently, type Site } from "./site.ts";
 import { journalEntryCount } from "./sizes.ts";

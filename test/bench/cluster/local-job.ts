@@ -2,11 +2,11 @@
 // printing there. Both boxes are observers (cluster members that do not vote). Proxies count all their
 // traffic, and the traffic that flows when they are idle is subtracted.
 import { randomBytes } from "node:crypto";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { printJob } from "../../e2e/box-process.ts";
-import { flatTree, pdfBytes, stream } from "../../fixtures/pdf-bytes.ts";
-import { proxyLinks } from "../../rig/proxies.ts";
-import { Site, until } from "../../rig/site.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { printJob } from "#test/e2e/support/box-process.ts";
+import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
+import { proxyLinks } from "#test/rig/proxies.ts";
+import { Site, until } from "#test/rig/site.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
 import { waitQuietPeriod } from "./site.ts";
 import { localJobs } from "./sizes.ts";

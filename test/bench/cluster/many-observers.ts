@@ -1,10 +1,10 @@
 // Benchmarks two hundred observers (boxes that do not vote) joining a cluster of real voting boxes, using one
 // list of join tokens. The observers are simulated in this process, each with its own certificate, listener
 // and connection; their disk and start-up time are not measured.
-import { type Feed, peerFeed, RequestRejected, type Token } from "../../../cluster/index.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type Boxes, until } from "../../e2e/boxes.ts";
+import { type Feed, peerFeed, RequestRejected, type Token } from "#cluster/index.ts";
+import { money } from "#domain/money/money.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { type Boxes, until } from "#test/e2e/support/boxes.ts";
 import { type Figure, figureAtMost, median, quantile } from "../figure.ts";
 import { joinAsMember, type Member, newToken } from "./member.ts";
 import { department, forEachConcurrently, readResidentMemory, type Site, waitQuietPeriod } from "./site.ts";

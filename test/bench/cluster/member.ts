@@ -1,13 +1,14 @@
 // A simulated cluster member: it joins with a token, reports its status, and sends requests over its own
 // certificate-authenticated connections.
-import { decodeJoinToken, joinCluster, openPeers, type Peers, type Token } from "../../../cluster/index.ts";
-import type { KnownBox } from "../../../daemon/boxes/box-role.ts";
-import type { Health } from "../../../daemon/boxes/health-polling.ts";
-import type { JoinAnswer } from "../../../daemon/boxes/voter-service.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import type { Boxes } from "../../e2e/boxes.ts";
-import { freePort } from "../../fakes/free-port.ts";
+
+import type { Health } from "#boxes/health-polling.ts";
+import type { KnownBox } from "#boxes/membership/box-role.ts";
+import type { JoinAnswer } from "#boxes/voters/voter-service.ts";
+import { decodeJoinToken, joinCluster, openPeers, type Peers, type Token } from "#cluster/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import type { Boxes } from "#test/e2e/support/boxes.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 
 export interface Member {
   readonly node: string;

@@ -1,6 +1,6 @@
 // Measures the memory of idle voters and, with very many users, their response and restart times.
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { Boxes } from "../../e2e/boxes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Boxes } from "#test/e2e/support/boxes.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 import { idleMemoryMb } from "../idle-memory.ts";
 import {

@@ -1,11 +1,11 @@
 // Measures the time from releasing a job to the first byte at the printer. Jobs are released one at a time,
 // at each of the three boxes of an idle cluster. The time to reserve a job's cost is compared with an etcd
 // transaction that writes one record.
-import type { JobId } from "../../../daemon/domain/ids.ts";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { printJob, until } from "../../e2e/box-process.ts";
-import type { Boxes } from "../../e2e/boxes.ts";
+import type { JobId } from "#domain/ids.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { printJob, until } from "#test/e2e/support/box-process.ts";
+import type { Boxes } from "#test/e2e/support/boxes.ts";
 import { type Figure, median, quantile } from "../figure.ts";
 import { department, forEachConcurrently, openStoreOf, type Site, waitQuietPeriod } from "./site.ts";
 import { releasesPerBox } from "./sizes.ts";

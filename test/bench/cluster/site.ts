@@ -2,16 +2,16 @@
 // voter, memory use and store.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { nodeDnsName } from "../../../cluster/certificate-authority.ts";
-import { EtcdCredentials } from "../../../cluster/etcd-credentials.ts";
-import { openEtcdStore } from "../../../cluster/etcd-store.ts";
-import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
-import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { furnishBox } from "../../e2e/box-process.ts";
-import { type Boxes, type BoxPlan, startBoxes, until } from "../../e2e/boxes.ts";
-import { type FakePrinter, startFakePrinter } from "../../fakes/printer.ts";
+import { readIdentity } from "#boxes/keys/identity-files.ts";
+import { EtcdCredentials } from "#cluster/etcd/etcd-credentials.ts";
+import { openEtcdStore } from "#cluster/etcd/etcd-store.ts";
+import { openEmbeddedStore, type StateStore } from "#cluster/index.ts";
+import { nodeDnsName } from "#cluster/peers/certificate-authority.ts";
+import { money } from "#domain/money/money.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { furnishBox } from "#test/e2e/support/box-process.ts";
+import { type Boxes, type BoxPlan, startBoxes, until } from "#test/e2e/support/boxes.ts";
+import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
 import { enrolPupils } from "../pupils.ts";
 import { quietMs } from "./sizes.ts";
 

@@ -1,10 +1,10 @@
 // Makes the files of the heavy morning.
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { writePicturePdf } from "../../../daemon/printing/documents/convert/picture-pdf.ts";
-import { dateOf } from "../../../daemon/runtime/clock.ts";
-import { flatTree, pdfBytes } from "../../fixtures/pdf-bytes.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { writePicturePdf } from "#printing/documents/convert/pictures/picture-pdf.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
 
 /** Noise of `shades` values on orange, which sets the size of the file. */
 function drawPhoto(width: number, height: number, shades: number, ...output: readonly string[]): Buffer {

@@ -1,15 +1,15 @@
 // The heavy morning of a voter with 10,000 people. Two photos, a book, a scan, an import and a yearly report arrive at
 // once, while people show cards and print. Everything must come out and be charged, and the memory must come back.
 import assert from "node:assert/strict";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import type { ScanView } from "../../../daemon/features/scans/routes.ts";
-import { systemClock as clock, dateOf } from "../../../daemon/runtime/clock.ts";
-import { mebibyte } from "../../../daemon/runtime/free-memory.ts";
-import { readSheetInWorker } from "../../../daemon/runtime/sheets/sheet-reader.ts";
-import { startEsclScanner } from "../../fakes/escl-scanner.ts";
-import { startFakePrinter } from "../../fakes/printer.ts";
-import { letterLines, scanSheet } from "../../fixtures/scanned-text.ts";
-import { pollSlowly } from "../../vm/site.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { ScanView } from "#features/scans/routes.ts";
+import { systemClock as clock, dateOf } from "#runtime/clock.ts";
+import { mebibyte } from "#runtime/free-memory.ts";
+import { readSheetInWorker } from "#runtime/sheets/sheet-reader.ts";
+import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { letterLines, scanSheet } from "#test/fixtures/scanned-text.ts";
+import { pollSlowly } from "#test/vm/site.ts";
 import { median } from "../figure.ts";
 import { scanAt } from "../scans.ts";
 import { drawPhotos, drawPoster, posterBytes, writePages } from "./documents.ts";

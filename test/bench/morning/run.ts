@@ -1,12 +1,12 @@
 // Runs the heavy morning against a box on this machine, where all its work fits side by side.
 // `npm run test:vm -- --memory 1024` runs it where memory is short.
 import { readFile } from "node:fs/promises";
-import { mebibyte } from "../../../daemon/runtime/free-memory.ts";
-import { listProcessTree } from "../../daemon/printing/documents/inspect/inspection-fixture.ts";
-import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";
-import { freePort } from "../../fakes/free-port.ts";
-import { RemoteBox } from "../../vm/box.ts";
-import { password } from "../../vm/site.ts";
+import { mebibyte } from "#runtime/free-memory.ts";
+import { listProcessTree } from "#test/daemon/printing/documents/inspect/inspection-fixture.ts";
+import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { RemoteBox } from "#test/vm/box.ts";
+import { password } from "#test/vm/site.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
 import { maxKeptBytes, runMorning } from "./morning.ts";
 

@@ -2,11 +2,11 @@
 // the box can be a process or a virtual machine.
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { systemClock as clock } from "../../../daemon/runtime/clock.ts";
-import { printJob } from "../../e2e/box-process.ts";
-import type { RemoteBox } from "../../vm/box.ts";
-import { password, pollSlowly } from "../../vm/site.ts";
+import type { StatusView } from "#features/diagnosis/routes/status.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { printJob } from "#test/e2e/support/box-process.ts";
+import type { RemoteBox } from "#test/vm/box.ts";
+import { password, pollSlowly } from "#test/vm/site.ts";
 import { cardOf, listPeople, logYear } from "./documents.ts";
 
 export interface MorningSite {

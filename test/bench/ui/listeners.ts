@@ -3,9 +3,9 @@
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { WebSocket } from "ws";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { BoxProcess } from "../../e2e/box-process.ts";
-import { params } from "../../e2e/console.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { BoxProcess } from "#test/e2e/support/box-process.ts";
+import { params } from "#test/e2e/support/browser/console.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 
 const listeners = 500;

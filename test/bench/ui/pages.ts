@@ -1,7 +1,7 @@
 // Opens pages in Debian's Chromium, and measures their input latency.
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
-import { password } from "../../e2e/console.ts";
-import { toolPath } from "../../setup/tools.ts";
+import { password } from "#test/e2e/support/browser/console.ts";
+import { toolPath } from "#test/setup/tools.ts";
 import { type Figure, figureAtMost, median, quantile } from "../figure.ts";
 
 export const openChromium = (): Promise<Browser> =>

@@ -1,6 +1,6 @@
 // Measures how fast a list of a hundred thousand users is queried on the box and shown in the browser.
 import type { Page } from "playwright-core";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 import { benchUserCount } from "./school.ts";
 

@@ -3,10 +3,10 @@
 // the first paints with those of another checkout, whose pages are built.
 import { parseArgs } from "node:util";
 import type { Browser, Page } from "playwright-core";
-import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
-import { params } from "../../e2e/console.ts";
-import { startFakePrinter } from "../../fakes/printer.ts";
-import { checkDebianPackages } from "../../setup/debian.ts";
+import { type BoxProcess, removeDirectory } from "#test/e2e/support/box-process.ts";
+import { params } from "#test/e2e/support/browser/console.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { checkDebianPackages } from "#test/setup/debian.ts";
 import { type Figure, printFigures } from "../figure.ts";
 import { measureFirstPaint } from "./first-paint.ts";
 import { listenerFigures } from "./listeners.ts";

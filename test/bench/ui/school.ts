@@ -1,8 +1,8 @@
 // Starts a box with an administrator, a printer and a terminal, and gives it a hundred thousand users.
 import { join } from "node:path";
-import { openEmbeddedStore } from "../../../cluster/index.ts";
-import { type BoxProcess, furnishBox, hallConfig, startBoxProcess } from "../../e2e/box-process.ts";
-import { addAdministrator } from "../../e2e/console.ts";
+import { openEmbeddedStore } from "#cluster/index.ts";
+import { type BoxProcess, furnishBox, hallConfig, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { addAdministrator } from "#test/e2e/support/browser/console.ts";
 import { enrolPupils, maxPupils } from "../pupils.ts";
 
 export const benchUserCount = maxPupils;

@@ -1,6 +1,6 @@
 // Prepares the three web apps of a box for a visit, and says what a visitor of each waits for.
-import { type BoxProcess, printJob, until } from "../../e2e/box-process.ts";
-import { params, password } from "../../e2e/console.ts";
+import { type BoxProcess, printJob, until } from "#test/e2e/support/box-process.ts";
+import { params, password } from "#test/e2e/support/browser/console.ts";
 import { onePagePdf } from "../one-page.ts";
 import { signIn } from "./pages.ts";
 

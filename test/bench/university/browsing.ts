@@ -2,8 +2,8 @@
 // that the console's pages ask for. These are times on the clock.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { startFakePrinter } from "../../fakes/printer.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost, median, quantile } from "../figure.ts";
 import { measureCardToList, measureReleaseToFirstByte } from "../people.ts";
 import { routeNames, routeOf, type ShortName } from "./caller.ts";

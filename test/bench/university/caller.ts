@@ -2,9 +2,9 @@
 import { randomUUID } from "node:crypto";
 import { type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
-import { contract, type RouteName } from "../../../daemon/contract.ts";
-import type { Route } from "../../../daemon/http/route.ts";
-import type { TestBox } from "../../e2e/box-process.ts";
+import { contract, type RouteName } from "#contract.ts";
+import type { Route } from "#http/route.ts";
+import type { TestBox } from "#test/e2e/support/box-process.ts";
 
 export const routes: Readonly<Record<RouteName, Route>> = contract;
 

@@ -1,5 +1,5 @@
 // A running box with the university's data, and a signed-in client for each kind of caller.
-import { newDirectory, removeDirectory, type TestBox } from "../../e2e/box-process.ts";
+import { newDirectory, removeDirectory, type TestBox } from "#test/e2e/support/box-process.ts";
 import { Caller } from "./caller.ts";
 import {
   administrator,

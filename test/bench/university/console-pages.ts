@@ -1,12 +1,11 @@
 // Opens every page of the console and of the portal in Chromium, and counts what each one draws and fetches.
 // Only the counts are judged, because they do not depend on the machine.
 import type { Browser, CDPSession, Page, Request } from "playwright-core";
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { until } from "../../e2e/box-process.ts";
-import { type CleanupContext, openBrowser, openWindow } from "../../e2e/browser.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { countElements, isSettled, linkedPages } from "../../e2e/in-page.mjs";
-import { loadConsolePages } from "../../webui/console-pages.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { type CleanupContext, openBrowser, openWindow } from "#test/e2e/support/browser/browser.ts";
+import { countElements, isSettled, linkedPages } from "#test/e2e/support/browser/in-page.mjs";
+import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 import type { Campus } from "./campus.ts";
 import { addLease } from "./recipes/leases.ts";

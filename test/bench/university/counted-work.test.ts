@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { StatementSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { LmdbFile } from "../../../cluster/lmdb-file.ts";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+import { BoxAccounting } from "#accounting.ts";
+import { LmdbFile } from "#cluster/lmdb/lmdb-file.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { routeNames, routeOf } from "./caller.ts";
 import { changeSomething } from "./campus.ts";
 import type { Case } from "./case.ts";

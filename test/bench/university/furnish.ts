@@ -1,16 +1,16 @@
 // Furnishes a university through the API, step by step. The history is written into the stopped box.
 import { join } from "node:path";
-import { openEmbeddedStore } from "../../../cluster/index.ts";
-import type { Account } from "../../../daemon/domain/money/account.ts";
-import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { maxVouchersPerBatch } from "../../../daemon/domain/money/voucher.ts";
-import { dateOf, systemClock } from "../../../daemon/runtime/clock.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import { printJob, type TestBox, until } from "../../e2e/box-process.ts";
+import { openEmbeddedStore } from "#cluster/index.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import { maxVouchersPerBatch } from "#domain/money/voucher.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { dateOf, systemClock } from "#runtime/clock.ts";
+import { keys } from "#state/storage/keys.ts";
+import { printJob, type TestBox, until } from "#test/e2e/support/box-process.ts";
 import { writeLedger } from "../large-ledger.ts";
-import { Caller } from "./caller.ts";
 import { onePagePdf } from "../one-page.ts";
+import { Caller } from "./caller.ts";
 import {
   activityOf,
   administrator,

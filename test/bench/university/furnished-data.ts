@@ -1,8 +1,8 @@
 // Keeps a furnished data directory between runs. Furnishing goes on after the last step that was finished.
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { newDirectory, type TestBox } from "../../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { newDirectory, type TestBox } from "#test/e2e/support/box-process.ts";
 import { Caller } from "./caller.ts";
 import { furnishingSteps, writeHistory } from "./furnish.ts";
 import { startProbedBox } from "./probe.ts";

@@ -1,8 +1,8 @@
 // The IPP operations that list things, asked by the person with the waiting jobs.
-import { attribute, keyword } from "../../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import type { IppRequest } from "../../daemon/ipp/ipp-client.ts";
+import { attribute, keyword } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import type { IppRequest } from "#test/daemon/ipp/ipp-client.ts";
 import type { Case } from "./case.ts";
 import { askIpp } from "./recipes/props.ts";
 

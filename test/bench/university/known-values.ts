@@ -1,7 +1,7 @@
 // The value that causes the box the most work, for each field of a request, by the field's name.
 import type { z } from "zod";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { ShortName } from "./caller.ts";
 import { dayOf, historyDays } from "./furnish.ts";
 import {

@@ -1,10 +1,10 @@
 // Starts a box with the probe of `probed-box-main.ts`, and measures what an act costs that box.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { requestApi } from "../../daemon/http/api-fixture.ts";
-import { type BoxProcess, startBoxProcess } from "../../e2e/box-process.ts";
-import { boxProgram } from "../../runner/box-program.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { type BoxProcess, startBoxProcess } from "#test/e2e/support/box-process.ts";
+import { boxProgram } from "#test/runner/box-program.ts";
 import type { Act } from "./case.ts";
 import type { Cost } from "./probed-box-main.ts";
 

@@ -4,8 +4,8 @@ import { subscribe } from "node:diagnostics_channel";
 import { writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { Session } from "node:inspector/promises";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import type { PlannedRun } from "../../../daemon/runtime/periodic-tasks.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { PlannedRun } from "#runtime/periodic-tasks.ts";
 
 export interface Cost {
   /** The longest turn of the main thread, in ms of processor. */

@@ -1,8 +1,8 @@
 // Runs the benchmark's cases in its order on one tiny university, and repeats them as the benchmark does.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import type { Case } from "./case.ts";
 import { listIppCases } from "./ipp-cases.ts";
 import { listRouteCases } from "./route-cases.ts";

@@ -1,9 +1,9 @@
 // Makes cases from the contract's table of routes and their schemas, so that a new route is measured without
 // a change here. A route needs a recipe only if its schema does not say how to make a request that succeeds.
 import { z } from "zod";
-import type { RouteName } from "../../../daemon/contract.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { routeCallers } from "../../daemon/http/callers.ts";
+import type { RouteName } from "#contract.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { routeCallers } from "#test/daemon/http/callers.ts";
 import { Caller, routeNames, routeOf, type ShortName } from "./caller.ts";
 import type { Campus } from "./campus.ts";
 import type { Act, Case } from "./case.ts";

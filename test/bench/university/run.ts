@@ -2,21 +2,21 @@
 // and of one with a tenth of it. Prints the offenders, worst first, and fails if there is one.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 import type { Figure } from "../figure.ts";
+import { measureWaitsWhileBrowsing } from "./browsing.ts";
 import type { Case } from "./case.ts";
 import { measureConsolePages } from "./console-pages.ts";
 import { furnishOnce } from "./furnished-data.ts";
 import { listIppCases } from "./ipp-cases.ts";
 import { summarizeProfile } from "./profile.ts";
 import { listRouteCases } from "./route-cases.ts";
-import { divideSize } from "./size.ts";
 import { listScreenCases, unmeasuredScreens } from "./screen-cases.ts";
+import { divideSize } from "./size.ts";
+import { Stage } from "./stage.ts";
 import { listTimerCases } from "./timer-cases.ts";
 import { unmeasuredRoutes } from "./unmeasured.ts";
-import { measureWaitsWhileBrowsing } from "./browsing.ts";
-import { Stage } from "./stage.ts";
 import {
   computeExcess,
   computeGrowth,

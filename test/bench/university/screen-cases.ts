@@ -1,14 +1,14 @@
 // The way to each screen of the terminal, for the person with the waiting jobs. The compiler asks for an
 // entry when a screen is added.
 import { join } from "node:path";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";
-import { until } from "../../e2e/box-process.ts";
-import { CardOnReader } from "../../fakes/mdb-adapter.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { payerKey } from "#terminals/payer-choice.ts";
+import type { Screen } from "#terminals/screen.ts";
+import { readingMs } from "#terminals/states-and-timeouts.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { CardOnReader } from "#test/fakes/devices/mdb-adapter.ts";
 import { onePageRaster } from "../one-page.ts";
-import { payerKey } from "../../../daemon/terminals/payer-choice.ts";
-import type { Screen } from "../../../daemon/terminals/screen.ts";
 import type { Campus } from "./campus.ts";
 import type { Act, Case } from "./case.ts";
 import { defaultPrice, listRules } from "./furnish.ts";

@@ -1,7 +1,7 @@
 // The settings of the university's box.
-import { formatOwnSettings, noOwnSettings } from "../../../config/index.ts";
-import { writeOwnSettings } from "../../../daemon/settings/settings-file.ts";
-import { freePort } from "../../fakes/free-port.ts";
+import { formatOwnSettings, noOwnSettings } from "#config/index.ts";
+import { writeOwnSettings } from "#settings/settings-file.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import { countTo, printerOf, type Size, terminalOf } from "./size.ts";
 
 export interface TerminalSetting {

@@ -1,13 +1,13 @@
 // Runs a probed box on a copy of the furnished data, and measures cases on it.
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { type BoxProcess, removeDirectory } from "#test/e2e/support/box-process.ts";
 import { type Campus, changeSomething, openCampus } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { copyFurnished } from "./furnished-data.ts";
 import { askProbe, measureAct, type Sample, startProbedBox } from "./probe.ts";
-import { prepareSettings } from "./settings.ts";
 import { leaveTerminal } from "./recipes/props.ts";
+import { prepareSettings } from "./settings.ts";
 import type { Size } from "./size.ts";
 import { type Measured, maxHoldMs, minJudgedMs } from "./verdict.ts";
 

@@ -1,5 +1,5 @@
 // Makes a case of each timer that a running box has planned.
-import type { TestBox } from "../../e2e/box-process.ts";
+import type { TestBox } from "#test/e2e/support/box-process.ts";
 import type { Case } from "./case.ts";
 import { askProbe } from "./probe.ts";
 

@@ -1,6 +1,6 @@
 // Types and helpers through which the conformance tests use a store engine.
 import assert from "node:assert/strict";
-import type { KeyValue, RevisionChanges, StateStore } from "../../../cluster/index.ts";
+import type { KeyValue, RevisionChanges, StateStore } from "#cluster/index.ts";
 
 export interface OpenedStore {
   readonly store: StateStore;

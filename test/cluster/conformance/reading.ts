@@ -2,8 +2,8 @@
 // of compaction on both.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RevisionCompacted, type StateStore } from "../../../cluster/index.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { RevisionCompacted, type StateStore } from "#cluster/index.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { collectWatch, commitWrites, keysOf, put, type WithStore } from "./engine.ts";
 
 export function testRanges(using: WithStore): void {

@@ -1,8 +1,8 @@
 // Conformance tests for transactions: their compares and writes are atomic and produce one revision.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { StoreUnavailable, storeLimits } from "../../../cluster/index.ts";
-import { fc } from "../../runner/properties.ts";
+import { StoreUnavailable, storeLimits } from "#cluster/index.ts";
+import { fc } from "#test/runner/properties.ts";
 import { atRevision, collectWatch, commitWrites, put, type WithStore } from "./engine.ts";
 
 export function testTransactions(using: WithStore): void {

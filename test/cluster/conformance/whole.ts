@@ -2,8 +2,8 @@
 // random operations.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RevisionCompacted, type StateStore } from "../../../cluster/index.ts";
-import { fc } from "../../runner/properties.ts";
+import { RevisionCompacted, type StateStore } from "#cluster/index.ts";
+import { fc } from "#test/runner/properties.ts";
 import { ModelStore } from "../model-store.ts";
 import { atRevision, collectWatch, commitWrites, keysOf, put, type WithStore } from "./engine.ts";
 

@@ -1,8 +1,8 @@
 // Tests that a refused command is recorded once, with the request that caused it if there is one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { recordRefusedCommand, WatchedRequest } from "../../../daemon/access/refusal-events.ts";
-import type { SecurityEvent } from "../../../daemon/runtime/security-events.ts";
+import { recordRefusedCommand, WatchedRequest } from "#access/refusal-events.ts";
+import type { SecurityEvent } from "#runtime/logs/security-events.ts";
 
 const command = { name: "close-user", by: { kind: "operator", name: "otto" } } as const;
 const reason = "account-authorization-failed";

@@ -1,22 +1,17 @@
 // Opens a store, its accounting and its ledger in one directory, wired together as in a real box.
 import { join } from "node:path";
-import {
-  createExecutor,
-  type EmbeddedStore,
-  followProjection,
-  openEmbeddedStore,
-} from "../../../cluster/index.ts";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
-import { anonymizeActionId, type Books, openBooks } from "../../../daemon/books/index.ts";
-import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { newSalt, systemRandom } from "../../../daemon/runtime/random.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Stamp } from "../../../daemon/state/transaction-view.ts";
-import { testStart } from "../../fakes/clock.ts";
+import { BoxAccounting } from "#accounting.ts";
+import { anonymizeActionId, type Books, openBooks } from "#books/index.ts";
+import { createExecutor, type EmbeddedStore, followProjection, openEmbeddedStore } from "#cluster/index.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { newSalt, systemRandom } from "#runtime/random.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
+import { testStart } from "#test/fakes/clock.ts";
 
 export const incarnation = "i-1";
 export const ann = "u-ann" as UserId;

@@ -1,13 +1,13 @@
 // Tests the statements of closed months: each row of a budget stands in exactly one, and a closed one never changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readClosedMonth } from "../../../daemon/books/closed-months.ts";
-import { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import { withoutPersonalFields } from "../../../daemon/books/personal-fields.ts";
-import { type BudgetStatement, divideBudgets } from "../../../daemon/domain/money/closed-month.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import { readClosedMonth } from "#books/closed-months.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { withoutPersonalFields } from "#books/personal-data/personal-fields.ts";
+import { type BudgetStatement, divideBudgets } from "#domain/money/closed-month.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   accountOf,
   allocate,

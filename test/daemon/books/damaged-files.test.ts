@@ -4,13 +4,13 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { type Books, Keeper, openBooks, Verifier } from "../../../daemon/books/index.ts";
-import { ledgerCopyFiles, openLedgerFile } from "../../../daemon/books/ledger-files.ts";
-import { keepsSoundRows } from "../../../daemon/boxes/ledger-repair.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { type Books, Keeper, openBooks, Verifier } from "#books/index.ts";
+import { ledgerCopyFiles, openLedgerFile } from "#books/ledger-files.ts";
+import { keepsSoundRows } from "#boxes/ledger/ledger-repair.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { Fault } from "#runtime/faults.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { incarnation, openBooksFixture } from "./books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-damaged-"));

@@ -1,12 +1,12 @@
 // A ledger that tests of the bookkeeper's journal write row by row.
 import assert from "node:assert/strict";
-import { readJournalYear } from "../../../daemon/books/journal-year.ts";
-import { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import { type AccountId, type BoxId, rowId, type UserId } from "../../../daemon/domain/ids.ts";
-import { type BookkeepingSettings, toBookkeepingAct } from "../../../daemon/domain/money/bookkeeping.ts";
-import { closingIdPrefix } from "../../../daemon/domain/money/closed-month.ts";
-import type { JournalYear } from "../../../daemon/domain/money/journal-entries.ts";
-import type { AuditRow, MoneyRow, Row, RowBase } from "../../../daemon/domain/money/ledger.ts";
+import { readJournalYear } from "#books/journal-year.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { type AccountId, type BoxId, rowId, type UserId } from "#domain/ids.ts";
+import { type BookkeepingSettings, toBookkeepingAct } from "#domain/money/bookkeeping.ts";
+import { closingIdPrefix } from "#domain/money/closed-month.ts";
+import type { JournalYear } from "#domain/money/journal-entries.ts";
+import type { AuditRow, MoneyRow, Row, RowBase } from "#domain/money/ledger.ts";
 import { closingOf, frenchBookkeeping } from "../state/limits/budget-fixtures.ts";
 import { operator } from "../state/school.ts";
 

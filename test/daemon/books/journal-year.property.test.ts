@@ -1,14 +1,14 @@
 // Holds the bookkeeper's journal against seeded ledgers: random rows, and those of the simulated school.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dateAt } from "../../../daemon/domain/calendar.ts";
-import { nextMonth, previousMonth } from "../../../daemon/domain/money/closed-month.ts";
-import type { EntryLine, JournalYear } from "../../../daemon/domain/money/journal-entries.ts";
-import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
-import { listVat } from "../../../daemon/domain/money/vat.ts";
-import { sumBy, totalAmount } from "../../../daemon/domain/sum.ts";
-import { MoneySimulation } from "../../sim/money/simulation.ts";
-import { Chance } from "../../sim/random.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { nextMonth, previousMonth } from "#domain/money/closed-month.ts";
+import type { EntryLine, JournalYear } from "#domain/money/journal-entries.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { listVat } from "#domain/money/vat.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { MoneySimulation } from "#test/sim/money/simulation.ts";
+import { Chance } from "#test/sim/random.ts";
 import { WrittenLedger } from "./journal-fixtures.ts";
 
 const halfCent = 50;

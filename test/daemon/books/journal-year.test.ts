@@ -1,9 +1,9 @@
 // Tests which accounts and which months the ledger's rows reach in the bookkeeper's journal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TillName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { reversedVatIn, vatIn } from "../../../daemon/domain/money/vat.ts";
+import type { TillName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { reversedVatIn, vatIn } from "#domain/money/vat.ts";
 import { WrittenLedger } from "./journal-fixtures.ts";
 
 /** Closes a month, and formats each of its entries in cents, with debits negative. */

@@ -1,9 +1,9 @@
 // Child process that makes top-ups and writes them to the ledger until it is killed. Arguments: directory,
 // prefix of command ids. Prints one line per acknowledged top-up.
 import { writeSync } from "node:fs";
-import { Keeper } from "../../../daemon/books/index.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
+import { Keeper } from "#books/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
 import { incarnation, openBooksFixture } from "./books-fixture.ts";
 
 const [directory = "", prefix = ""] = process.argv.slice(2);

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { toCanonicalJson } from "../../../daemon/books/hash-chain.ts";
-import { type Books, openBooks } from "../../../daemon/books/index.ts";
-import { listPrintedPaper, sumTakings } from "../../../daemon/books/period-totals.ts";
-import { findEndedJobs, sumUserUsage } from "../../../daemon/books/queries.ts";
+import { toCanonicalJson } from "#books/hash-chain.ts";
+import { type Books, openBooks } from "#books/index.ts";
+import { findEndedJobs, sumUserUsage } from "#books/queries.ts";
+import { listPrintedPaper, sumTakings } from "#books/reports/period-totals.ts";
 import {
   type BoxId,
   type CommandId,
@@ -16,10 +16,10 @@ import {
   type RowId,
   type UserId,
   userAccount,
-} from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { fc } from "../../runner/properties.ts";
+} from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { isFault } from "#runtime/faults.ts";
+import { fc } from "#test/runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));

@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { type Books, openBooks } from "../../../daemon/books/index.ts";
-import type { MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { fc } from "../../runner/properties.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+import { type Books, openBooks } from "#books/index.ts";
+import type { MoneyRow, Row } from "#domain/money/ledger.ts";
+import { isFault } from "#runtime/faults.ts";
+import { fc } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));

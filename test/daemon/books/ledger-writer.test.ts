@@ -10,12 +10,12 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { Keeper, type Outbox } from "../../../daemon/books/index.ts";
-import type { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import { type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import type { Log } from "../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { Keeper, type Outbox } from "#books/index.ts";
+import type { BooksFile } from "#books/ledger-database.ts";
+import { type CommandId, userAccount } from "#domain/ids.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { ann, type BooksFixture, incarnation, openBooksFixture } from "./books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-keeper-"));

@@ -1,5 +1,5 @@
 // Generates test ledgers: balanced rows for a few users, in chronological order.
-import { defined } from "../../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
   type BoxId,
@@ -10,9 +10,9 @@ import {
   rowId,
   type UserId,
   userAccount,
-} from "../../../daemon/domain/ids.ts";
-import type { Actor, JobRow, MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
+} from "#domain/ids.ts";
+import type { Actor, JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 
 const cash = "cash" as AccountId;
 const adjustments = "adjustments" as AccountId;

@@ -1,8 +1,8 @@
 // A long answer of the reading thread arrives whole, a part at a time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { packAnswer, unpackAnswer } from "../../../daemon/books/packed-answer.ts";
-import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
+import { packAnswer, unpackAnswer } from "#books/packed-answer.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
 
 test("the ledger's worker thread sends long lists in chunks and other results whole", () => {
   const lines = Array.from({ length: 2_500 }, (_, n) => ({ key: `user ${n}`, last: undefined }));

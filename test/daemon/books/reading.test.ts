@@ -4,16 +4,16 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { LedgerReader, openBooks, type TimelineQuery } from "../../../daemon/books/index.ts";
+import { LedgerReader, openBooks, type TimelineQuery } from "#books/index.ts";
 import {
   chargeApprovalId,
   type PrinterName,
-  refundCommandId,
   type ReservationId,
+  refundCommandId,
   type UserId,
-} from "../../../daemon/domain/ids.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+} from "#domain/ids.ts";
+import { isFault } from "#runtime/faults.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { Ledger } from "./ledger.ts";
 
 function openLedgerAndReader(t: TestContext) {

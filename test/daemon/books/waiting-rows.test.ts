@@ -2,9 +2,9 @@
 // rows must still reach the ledger in order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openBooks } from "../../../daemon/books/index.ts";
-import { sortInAccountOrder } from "../../../daemon/books/waiting-rows.ts";
-import { fc } from "../../runner/properties.ts";
+import { openBooks } from "#books/index.ts";
+import { sortInAccountOrder } from "#books/waiting-rows.ts";
+import { fc } from "#test/runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
 test("pending rows reach the ledger in each account's order, whatever their ids and times", () => {

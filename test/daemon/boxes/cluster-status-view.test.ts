@@ -1,11 +1,11 @@
 // Tests the cluster status view: one summary sentence, one sentence per box, and no unknown numbers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { buildClusterView, type ClusterViewParts } from "../../../daemon/boxes/cluster-status-view.ts";
-import type { NeighbourStatus } from "../../../daemon/boxes/health-polling.ts";
-import type { BoxRecord, BoxRole } from "../../../daemon/domain/boxes/box.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { zero } from "../../../daemon/domain/money/money.ts";
+import { buildClusterView, type ClusterViewParts } from "#boxes/cluster-status-view.ts";
+import type { NeighbourStatus } from "#boxes/health-polling.ts";
+import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { zero } from "#domain/money/money.ts";
 
 const box = (id: string, role: BoxRole, more: Partial<BoxRecord> = {}): BoxRecord => ({
   id: id as BoxId,

@@ -5,7 +5,7 @@ import { readdirSync, rmSync, statSync } from "node:fs";
 import promises from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { DatabaseSync } from "node:sqlite";
-import type { StateStore } from "../../../cluster/index.ts";
+import type { StateStore } from "#cluster/index.ts";
 
 /** "dies": that change and all later ones fail. "fails": only that change fails. */
 export type FailureMode = "dies" | "fails";

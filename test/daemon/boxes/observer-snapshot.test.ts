@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { readDump } from "../../../cluster/store-dump.ts";
-import { findAccountMismatch } from "../../../daemon/books/balance-check.ts";
-import { openBooks, sortInAccountOrder } from "../../../daemon/books/index.ts";
-import type { ClusterAccess } from "../../../daemon/boxes/engine.ts";
-import { type ObserverSnapshotParts, takeObserverSnapshot } from "../../../daemon/boxes/observer-snapshot.ts";
-import type { CommandId } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { keys, type OutboxRow } from "../../../daemon/state/keys.ts";
-import { partial } from "../../fakes/partial.ts";
-import { amelie, createSchool, operator as by } from "../state/school.ts";
+import { openBooks, sortInAccountOrder } from "#books/index.ts";
+import { findAccountMismatch } from "#books/reviews/balance-check.ts";
+import type { ClusterAccess } from "#boxes/engine.ts";
+import { type ObserverSnapshotParts, takeObserverSnapshot } from "#boxes/observer-snapshot.ts";
+import { readDump } from "#cluster/store-dump.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { keys, type OutboxRow } from "#state/storage/keys.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { amelie, operator as by, createSchool } from "../state/school.ts";
 import { box } from "../state/world.ts";
 
 for (const waiting of [0, 1])

@@ -1,11 +1,11 @@
 // Tests which clocks of other boxes a box compares its own with.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Engine } from "../../../daemon/boxes/engine.ts";
-import { Neighbours } from "../../../daemon/boxes/health-polling.ts";
-import { dayMs, minuteMs } from "../../../daemon/domain/time-units.ts";
-import { followOtherClocks } from "../../../daemon/boxes/other-clocks.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { Engine } from "#boxes/engine.ts";
+import { Neighbours } from "#boxes/health-polling.ts";
+import { followOtherClocks } from "#boxes/other-clocks.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 test("a box whose certificate seems expired, or that has just fallen silent, still contradicts the clock", async (t) => {
   const clock = new ManualClock();

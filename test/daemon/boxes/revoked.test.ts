@@ -7,13 +7,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { X509Crl } from "@peculiar/x509";
-import { makeCa } from "../../../cluster/index.ts";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import { clusterFiles } from "../../../daemon/boxes/box-role.ts";
-import { maintainRevocationList } from "../../../daemon/boxes/revocation-list.ts";
-import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
-import { makeDirectory } from "../../../daemon/runtime/files.ts";
-import { tools } from "../../fakes/nodes.ts";
+import type { Accounting } from "#accounting.ts";
+import { maintainRevocationList } from "#boxes/keys/revocation-list.ts";
+import { clusterFiles } from "#boxes/membership/box-role.ts";
+import { makeCa } from "#cluster/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { makeDirectory } from "#runtime/files.ts";
+import { tools } from "#test/fakes/nodes.ts";
 
 test("a box removed from the cluster while the certificate revocation list is being written is still revoked", async () => {
   const data = mkdtempSync(join(tmpdir(), "quoin-revoked-"));

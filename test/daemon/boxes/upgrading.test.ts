@@ -2,13 +2,13 @@
 // that learns of the switch too late exits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { RevisionChanges } from "../../../cluster/index.ts";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import { createFeatureLevelCheck, shutDownWhenOutdated } from "../../../daemon/boxes/feature-upgrade.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import type { Meta } from "../../../daemon/state/keys.ts";
-import { answerQuery, type Query } from "../../../daemon/state/queries.ts";
+import type { Accounting } from "#accounting.ts";
+import { createFeatureLevelCheck, shutDownWhenOutdated } from "#boxes/feature-upgrade.ts";
+import type { RevisionChanges } from "#cluster/index.ts";
+import type { Command } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { answerQuery, type Query } from "#state/queries.ts";
+import type { Meta } from "#state/storage/keys.ts";
 import { box, World } from "../state/world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

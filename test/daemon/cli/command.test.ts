@@ -1,8 +1,8 @@
 // Tests how a declared command becomes a request and an output, and which declarations do not compile.
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { Client } from "../../../daemon/cli/client.ts";
-import { amount, command, reasonOption, text } from "../../../daemon/cli/declare.ts";
+import { Client } from "#cli/client.ts";
+import { amount, command, reasonOption, text } from "#cli/declare.ts";
 import { runQuoinInProcess } from "./quoin.ts";
 
 /** Runs a command against a box that gives `answer`, and returns its first request as it would be sent. */

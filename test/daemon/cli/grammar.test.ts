@@ -1,7 +1,7 @@
 // Tests every command group of the command line against a box's socket, including exit codes and JSON output.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Fault } from "../../../daemon/runtime/faults.ts";
+import { Fault } from "#runtime/faults.ts";
 import { type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { type CommandResult, runQuoinInProcess } from "./quoin.ts";
 

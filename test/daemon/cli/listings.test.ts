@@ -2,12 +2,12 @@
 // currency, and jobs that ended long ago.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { PrinterName, QueueName, ReservationId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
-import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import type { PrinterName, QueueName, ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { jobLabel } from "#features/jobs/cli/labels.ts";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { requestApi, type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { box } from "../state/world.ts";
 import { runQuoinInProcess } from "./quoin.ts";

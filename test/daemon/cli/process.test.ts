@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, before, test } from "node:test";
-import { openBooks } from "../../../daemon/books/index.ts";
-import type { AccountId, BoxId, RowId, UserId } from "../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../daemon/domain/money/ledger.ts";
+import { openBooks } from "#books/index.ts";
+import type { AccountId, BoxId, RowId, UserId } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { runQuoin, runQuoinInProcess } from "./quoin.ts";
 

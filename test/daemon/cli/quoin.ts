@@ -2,10 +2,10 @@
 // commands, in this process.
 import { spawn } from "node:child_process";
 import { PassThrough, Readable } from "node:stream";
-import { runCli } from "../../../daemon/cli/index.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { boxProgram } from "../../runner/box-program.ts";
+import { runCli } from "#cli/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { boxProgram } from "#test/runner/box-program.ts";
 
 export interface CommandResult {
   readonly code: number | null;

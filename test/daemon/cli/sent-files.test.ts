@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import { Client } from "../../../daemon/cli/client.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { Client } from "#cli/client.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 const bytes = randomBytes(3e6);
 

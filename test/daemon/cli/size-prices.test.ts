@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { PriceName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import { priceRoutes } from "../../../daemon/features/printers/routes/prices.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { priceRoutes } from "#features/printers/routes/prices.ts";
+import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "../http/api-fixture.ts";
 import { runQuoinInProcess } from "./quoin.ts";
 

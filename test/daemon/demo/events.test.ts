@@ -2,12 +2,8 @@
 // each time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type DemoEvent, generateDemoEvents } from "../../../daemon/demo/events.ts";
-import {
-  describeWholeSchool,
-  wholeSchoolMembers,
-  wholeSchoolPrinters,
-} from "../../../daemon/demo/whole-school.ts";
+import { type DemoEvent, generateDemoEvents } from "#demo/events.ts";
+import { describeWholeSchool, wholeSchoolMembers, wholeSchoolPrinters } from "#demo/whole-school.ts";
 
 const dayMs = 24 * 60 * 60_000;
 const generateUpTo = (midnight: number): DemoEvent[] =>

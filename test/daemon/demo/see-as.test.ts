@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
-import { startSeeAs } from "../../../daemon/demo/see-as.ts";
-import { listenOnLoopback } from "../../../daemon/demo/sinks.ts";
+import { startSeeAs } from "#demo/see-as.ts";
+import { listenOnLoopback } from "#demo/sinks.ts";
 
 const password = "drawn-at-random";
 

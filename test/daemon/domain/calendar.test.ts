@@ -1,7 +1,7 @@
 // Tests at which days weeks, months, terms and school years begin and end.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, firstDayOfNextSpan, firstDayOfSpan, spans } from "../../../daemon/domain/calendar.ts";
+import { addDays, firstDayOfNextSpan, firstDayOfSpan, spans } from "#domain/calendar.ts";
 
 test("calendar periods follow each other without gaps, also in leap years", () => {
   for (const span of spans) {

@@ -1,8 +1,8 @@
 // Tests closed days, and the last day of offered credit that follows from them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isClosedOn, listOpenDays } from "../../../daemon/domain/closures.ts";
-import { defaultLastDay } from "../../../daemon/domain/money/credit-origin.ts";
+import { isClosedOn, listOpenDays } from "#domain/closures.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
 
 test("France has eleven public holidays, of which three move with Easter", () => {
   assert.equal(listOpenDays({ holidays: "france" }, { from: "2027-01-01", to: "2027-12-31" }).length, 354);

@@ -1,7 +1,7 @@
 // Long work gives the same result as the same work done at once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { finishAtOnce, sortInSteps } from "../../../daemon/domain/long-work.ts";
+import { finishAtOnce, sortInSteps } from "#domain/long-work.ts";
 
 test("sorting in steps gives the order of toSorted, with equal items in their old order", () => {
   for (const length of [0, 1, 512, 513, 5_000]) {

@@ -5,12 +5,12 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { Role, RoleScope, User } from "../../../daemon/domain/people/user.ts";
-import { type Api, startApi } from "../../../daemon/http/api-listeners.ts";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
-import { type FakeBox, fakeBox } from "../../fakes/api-box.ts";
-import { webAppOf } from "../../fakes/api-parts.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Role, RoleScope, User } from "#domain/people/user.ts";
+import { type Api, startApi } from "#http/api-listeners.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
+import { webAppOf } from "#test/fakes/api/api-parts.ts";
 
 export type Endpoint =
   | { readonly socketPath: string }

@@ -1,6 +1,6 @@
 // The expected permissions for each route. They are written down separately from the route definitions, so
 // that tests can compare the two.
-import type { RouteName } from "../../../daemon/contract.ts";
+import type { RouteName } from "#contract.ts";
 import { myRouteCallers } from "./my-route-callers.ts";
 
 /**

@@ -2,10 +2,10 @@
 // request moves money only once, and refusals carry a readable message.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contract } from "../../../daemon/contract.ts";
-import type { JobId, PrinterName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Route } from "../../../daemon/http/route.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
+import { contract } from "#contract.ts";
+import type { JobId, PrinterName, ReservationId, UserId } from "#domain/ids.ts";
+import type { Route } from "#http/route.ts";
+import { Fault } from "#runtime/faults.ts";
 import {
   type ApiAnswer,
   requestApi,

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
-import { contract } from "../../../daemon/contract.ts";
+import { contract } from "#contract.ts";
 import {
   bindScreen,
   type Endpoint,

@@ -1,7 +1,7 @@
 // Tests that pages which are TLS only lock out no administrator, screen, program or other server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hourMs } from "../../../daemon/domain/time-units.ts";
+import { hourMs } from "#domain/time-units.ts";
 import { bindScreen, password, requestApi } from "./api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "./safeguards-fixture.ts";
 

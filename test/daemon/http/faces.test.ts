@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
+import type { PriceName, PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
 test("the box's landing page shows its status and three suggested CLI commands, translated and without scripts", async () => {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ZodError, z } from "zod";
-import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
-import { encodeAnswer } from "../../../daemon/http/json-answer.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { encodeAnswer } from "#http/json-answer.ts";
 
 const createRows = (length: number) => Array.from({ length }, (_, n) => ({ name: `Zoé 🖨 ${n}`, secret: n }));
 const row = z.object({ name: z.string() });

@@ -2,11 +2,11 @@
 // or money that it lacked may be reached. QUOIN_SEED repeats a run.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import type { FakeBox } from "../../fakes/api-box.ts";
-import { testSeed } from "../../runner/properties.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Command } from "#state/commands.ts";
+import type { FakeBox } from "#test/fakes/api/api-box.ts";
+import { testSeed } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { type LesserCaller, lesserCallers } from "./lesser-roles/callers.ts";
 import { runSequence } from "./lesser-roles/sequence.ts";
 

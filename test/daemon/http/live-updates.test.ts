@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { type TestContext, test } from "node:test";
 import { WebSocket } from "ws";
-import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { UserId } from "#domain/ids.ts";
 import {
   type Endpoint,
   requestApi,

@@ -1,5 +1,5 @@
 // Who may call the routes under /me, with which people manage their own account. `callers.ts` explains the letters.
-import type { RouteName } from "../../../daemon/contract.ts";
+import type { RouteName } from "#contract.ts";
 
 export const myRouteCallers = {
   "POST /api/v1/me/vouchers": "pm!",

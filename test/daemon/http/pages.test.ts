@@ -5,11 +5,11 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import { startApi } from "../../../daemon/http/api-listeners.ts";
-import { pagesAreBuilt } from "../../../daemon/http/pages.ts";
-import { fakeBox } from "../../fakes/api-box.ts";
-import { webAppOf } from "../../fakes/api-parts.ts";
+import type { UserId } from "#domain/ids.ts";
+import { startApi } from "#http/api-listeners.ts";
+import { pagesAreBuilt } from "#http/pages.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { webAppOf } from "#test/fakes/api/api-parts.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 

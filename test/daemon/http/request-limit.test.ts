@@ -1,9 +1,9 @@
 // Tests the limit on a signed-in person's requests.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import { maxRequestBurst, RequestLimit } from "../../../daemon/http/request-limit.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { UserId } from "#domain/ids.ts";
+import { maxRequestBurst, RequestLimit } from "#http/request-limit.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { ask, must, startWithTwoAdministrators } from "./safeguards-fixture.ts";
 
 test("a person who has used their burst gets a hundred requests a second, and slows nobody else", () => {

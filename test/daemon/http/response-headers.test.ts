@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
-import { attachmentHeader } from "../../../daemon/http/response-headers.ts";
+import { attachmentHeader } from "#http/response-headers.ts";
 import { requestApi, startFurnishedApi } from "./api-fixture.ts";
 
 test("all HTTP responses forbid framing, sniffing, caching and cross-site reads", async () => {

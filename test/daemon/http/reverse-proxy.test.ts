@@ -1,9 +1,9 @@
 // Tests the web server behind a reverse proxy: whose address and scheme count, and what `quoin doctor` notices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { unknownAddress } from "../../../daemon/domain/access/network-address.ts";
-import { checkLinks, checkReverseProxies } from "../../../daemon/features/diagnosis/findings/machine.ts";
-import { isOnSite } from "../../../daemon/http/on-site.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import { checkLinks, checkReverseProxies } from "#features/diagnosis/findings/machine.ts";
+import { isOnSite } from "#http/on-site.ts";
 import { password, requestApi, signInBrowser, startTestApi } from "./api-fixture.ts";
 
 test("forwarding headers are trusted only from a configured proxy, and `quoin doctor` reports misconfiguration", async () => {

@@ -1,8 +1,8 @@
-// A box with two administrators, and short ways to ask it, for the tests of fresh proofs and approvals.
+// A box with two administrators, and short ways to ask it, for the tests of re-authentication and approvals.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { carryOutApprovedActs } from "../../fakes/api-parts.ts";
-import { createSteppingClock } from "../../fakes/clock.ts";
+import { carryOutApprovedActs } from "#test/fakes/api/api-parts.ts";
+import { createSteppingClock } from "#test/fakes/clock.ts";
 import { cookieOf, requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
 
 export type Caller = Parameters<typeof requestApi>[0];

@@ -2,7 +2,7 @@
 // that scope appear not to exist.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
 import { buildDocumentFacts, byBox, jobOf } from "../state/school.ts";
 import {
   type ApiAnswer,

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { chmod, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { loadToken, TokenVerifier, wrongTokenLimit } from "../../../daemon/http/caller-authentication.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { loadToken, TokenVerifier, wrongTokenLimit } from "#http/caller-authentication.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
 test("an API token with the wrong length, from another box or sent twice is refused", async () => {

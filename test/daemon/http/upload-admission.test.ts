@@ -1,13 +1,13 @@
 // Tests that a box holds only so many uploaded files at once, and refuses the next before reading it.
 import assert from "node:assert/strict";
-import { type ClientRequest, request } from "node:http";
 import { mkdir, rm, truncate, writeFile } from "node:fs/promises";
+import { type ClientRequest, request } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
-import { UploadAdmission } from "../../../daemon/http/upload-admission.ts";
-import { until } from "../../e2e/box-process.ts";
+import { UploadAdmission } from "#http/upload-admission.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { ask, type Caller, must, startWithTwoAdministrators } from "./safeguards-fixture.ts";
-import { ManualClock } from "../../fakes/clock.ts";
 
 const largest = String(20 * 1024 * 1024);
 

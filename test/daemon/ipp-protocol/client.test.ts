@@ -8,17 +8,17 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, type TestContext, test } from "node:test";
-import { charsetAndLanguage, group } from "../../../daemon/ipp-protocol/build.ts";
-import { type IppCallOptions, sendIppRequest } from "../../../daemon/ipp-protocol/client.ts";
-import { encode, MessageReader } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { openTrust } from "../../../daemon/printing/printers/drivers/certificate-pinning.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { createFastClock } from "../../fakes/clock.ts";
-import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
-import { startFakePrinter } from "../../fakes/printer.ts";
+import { charsetAndLanguage, group } from "#ipp-protocol/build.ts";
+import { type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
+import { encode, MessageReader } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Message, tags } from "#ipp-protocol/message.ts";
+import { openTrust } from "#printing/printers/drivers/ipp/certificate-pinning.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 
 const hello: Message = {
   version: [2, 0],

@@ -10,7 +10,7 @@ import {
   keyword,
   nameValue,
   textOf,
-} from "../../../daemon/ipp-protocol/build.ts";
+} from "#ipp-protocol/build.ts";
 import {
   BadMessage,
   type DecodedMessage,
@@ -18,11 +18,11 @@ import {
   encode,
   MessageReader,
   maxCollectionDepth,
-} from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { fc } from "../../runner/properties.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+} from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Message, tags } from "#ipp-protocol/message.ts";
+import { fc } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { messages } from "../ipp/messages.ts";
 
 const request = (attributes: readonly Attribute[], code: number = operations.getJobs): Message => ({

@@ -13,9 +13,9 @@ import {
   numbersOf,
   textOf,
   textsOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
+} from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { fullCapabilities } from "../ipp/full-capabilities.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "../ipp/ipp-client.ts";
 

@@ -1,11 +1,11 @@
 // Tests that IPP decodes names and titles in legacy charsets the same way as LPD.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attribute, groupOf, numberOf, textOf, uri } from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { parseControlFile } from "../../../daemon/lpd/codec.ts";
+import { attribute, groupOf, numberOf, textOf, uri } from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { parseControlFile } from "#lpd/codec.ts";
 import { MemoryService, pdf, post, startIppServer } from "./ipp-client.ts";
 
 const latin1 = (text: string): Buffer => Buffer.from(text, "latin1");

@@ -1,5 +1,5 @@
 // Capabilities of a fully featured printer, for tests.
-import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 
 export const fullCapabilities: Capabilities = {
   makeModel: "Able Laser 9000",

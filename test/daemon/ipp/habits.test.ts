@@ -2,8 +2,8 @@
 // source.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
-import { computeQueueState } from "../../../daemon/ipp/server/queue-state.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { computeQueueState } from "#ipp/server/queue-state.ts";
 import {
   attribute,
   boolean,
@@ -18,9 +18,9 @@ import {
   numberOf,
   textOf,
   textsOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
+} from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { fullCapabilities } from "./full-capabilities.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 

@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { test } from "node:test";
-import type { IppLimits } from "../../../daemon/ipp/server/server.ts";
-import { boolean, integer, keyword, nameValue, textsOf } from "../../../daemon/ipp-protocol/build.ts";
-import { encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { IppLimits } from "#ipp/server/server.ts";
+import { boolean, integer, keyword, nameValue, textsOf } from "#ipp-protocol/build.ts";
+import { encode } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   buildIppRequest,
   integerValue,

@@ -2,20 +2,13 @@
 // address.
 import { request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
-import { defined } from "../../../daemon/domain/defined.ts";
-import { createIppServer, type IppServerOptions } from "../../../daemon/ipp/server/server.ts";
-import {
-  attribute,
-  charsetAndLanguage,
-  groupsOf,
-  nameValue,
-  numberOf,
-  uri,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
+import { defined } from "#domain/defined.ts";
+import { createIppServer, type IppServerOptions } from "#ipp/server/server.ts";
+import { attribute, charsetAndLanguage, groupsOf, nameValue, numberOf, uri } from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
 import { MemoryService } from "./memory-service.ts";
 
 export interface IppRequest {

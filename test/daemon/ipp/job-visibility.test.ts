@@ -2,19 +2,10 @@
 // held.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
-import {
-  boolean,
-  groupsOf,
-  integer,
-  keyword,
-  numberOf,
-  textOf,
-  textsOf,
-  uri,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { boolean, groupsOf, integer, keyword, numberOf, textOf, textsOf, uri } from "#ipp-protocol/build.ts";
+import { jobStates, operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import {
   attributeNames,
   type IppAnswer,

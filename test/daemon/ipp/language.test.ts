@@ -1,10 +1,10 @@
 // Tests in which language a box answers IPP (RFC 8011 §4.1.4.1).
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { textOf, textsOf } from "../../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { listIppLanguages } from "../../../daemon/ipp/server/language.ts";
-import { allLanguages } from "../../../daemon/words/index.ts";
+import { listIppLanguages } from "#ipp/server/language.ts";
+import { textOf, textsOf } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { allLanguages } from "#words/index.ts";
 import { MemoryService, sendIpp, startIppServer } from "./ipp-client.ts";
 
 const languagesAt = (language: string, languages?: string[]) =>

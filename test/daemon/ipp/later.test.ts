@@ -1,9 +1,9 @@
 // Tests jobs that are to be printed at a later time (RFC 8011 §5.2.2).
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { groupOf, keyword, textOf, textsOf } from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
+import { groupOf, keyword, textOf, textsOf } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { integerValue, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 test("an IPP client can schedule a job for the night or weekend, which only a direct-print queue advertises", async (context) => {

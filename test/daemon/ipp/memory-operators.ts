@@ -1,15 +1,11 @@
 // The administrator's operations on the in-memory print service. Every call is recorded. An operation is also
 // carried out if it has a visible effect on the print queues.
-import type { QueueName } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import type { Queue } from "../../../daemon/domain/printers/printing.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import type {
-  OperatorService,
-  PrintService,
-  ServiceEvent,
-} from "../../../daemon/ipp/server/print-service-interface.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { OperatorService, PrintService, ServiceEvent } from "#ipp/server/print-service-interface.ts";
 
 interface MemoryOperators extends Pick<PrintService, "change"> {
   readonly queues: Queue[];

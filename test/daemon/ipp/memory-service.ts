@@ -1,32 +1,32 @@
 // An in-memory print service for testing the IPP server in isolation. It keeps users, queues, jobs and whole
 // documents in plain maps.
 import { Readable } from "node:stream";
-import { findClientNetwork, openNetworks } from "../../../daemon/domain/access/place-networks.ts";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { DocumentFormat } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { isEnded, type Job, type JobState, pickCarriedFields } from "../../../daemon/domain/jobs/job.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import { findPersonByName } from "../../../daemon/domain/people/login.ts";
-import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Printer, Queue } from "../../../daemon/domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { User } from "../../../daemon/domain/people/user.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import { findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { isEnded, type Job, type JobState, pickCarriedFields } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { findPersonByName } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import type {
   IppSubmission,
   JobChange,
   JobView,
   PrintService,
   ServiceEvent,
-} from "../../../daemon/ipp/server/print-service-interface.ts";
-import type { PrinterCondition } from "../../../daemon/printing/printers/printer-monitor.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
+} from "#ipp/server/print-service-interface.ts";
+import type { Computers } from "#printing/jobs/job-sender.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import type { Answer, Query, QueryName } from "#state/queries.ts";
 import { fullCapabilities, toner } from "./full-capabilities.ts";
 import { memoryOperators } from "./memory-operators.ts";
-import { unknownAddress } from "../../../daemon/domain/access/network-address.ts";
-import type { Computers } from "../../../daemon/printing/jobs/job-sender.ts";
 
 interface MemoryJob {
   job: Job;

@@ -1,7 +1,7 @@
 // Generates arbitrary IPP messages for property tests, with every tag, sets, nested collections, and names
 // that are properties of Object.
-import { type Attribute, type Message, tags, type Value } from "../../../daemon/ipp-protocol/message.ts";
-import { fc } from "../../runner/properties.ts";
+import { type Attribute, type Message, tags, type Value } from "#ipp-protocol/message.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const int32 = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff });
 /** Well-formed Unicode, which survives a round trip through UTF-8. */

@@ -5,8 +5,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openNotify } from "../../../daemon/ipp/server/notify/notify.ts";
-import { openSubscriptionStorage } from "../../../daemon/ipp/server/notify/subscription-file.ts";
+import { openNotify } from "#ipp/server/notify/notify.ts";
+import { openSubscriptionStorage } from "#ipp/server/notify/subscription-file.ts";
 import {
   attribute,
   findAttribute,
@@ -19,12 +19,12 @@ import {
   numbersOf,
   textOf,
   uri,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+} from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { jobStates, operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Message, tags } from "#ipp-protocol/message.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   buildIppRequest,
   type IppRequest,

@@ -1,21 +1,14 @@
 // Tests administering a queue over IPP, which only administrators may do, and reprinting documents.
-import { fixedTls } from "../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  booleanOf,
-  groupOf,
-  integer,
-  numberOf,
-  numbersOf,
-  text,
-  textOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import type { SecurityEvent } from "../../../daemon/runtime/security-events.ts";
-import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
+import { booleanOf, groupOf, integer, numberOf, numbersOf, text, textOf } from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import type { SecurityEvent } from "#runtime/logs/security-events.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
 import {
   buildIppRequest,
   type IppRequest,

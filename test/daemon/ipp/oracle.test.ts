@@ -19,10 +19,10 @@ import {
   textOf,
   textsOf,
   uri,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
+} from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 
 interface Oracle {
   parse(bytes: Buffer): Record<string, unknown>;

@@ -1,7 +1,8 @@
 // An IPP server with two users and a queue for each strength of identification, in the clear and over TLS.
-import { fixedTls } from "../../fakes/tls.ts";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
+
+import { operations } from "#ipp-protocol/codes.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
 import { type IppRequest, MemoryService, pdf, startIppServer } from "./ipp-client.ts";
 
 const tls = fixedTls(createSelfSigned("ec", ["localhost"]));

@@ -1,8 +1,8 @@
 // Tests how the sender of an IPP job is identified.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boolean, integer, keyword, nameValue, textOf } from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { boolean, integer, keyword, nameValue, textOf } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { type IppRequest, integerValue, jobIdOf, sendIpp } from "./ipp-client.ts";
 import { basic, print, startServer, token } from "./people-fixture.ts";
 

@@ -1,17 +1,18 @@
 // Tests plain HTTP and TLS on one IPP port, with CUPS's ipptool and with clients that misbehave.
-import { fixedTls } from "../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
-import type { IppServerOptions } from "../../../daemon/ipp/server/server.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { needs } from "../../setup/tools.ts";
+import { issueCertificate, makeAuthority } from "#features/network/certificates/authority.ts";
+import type { IppServerOptions } from "#ipp/server/server.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
+import { needs } from "#test/setup/tools.ts";
 import { MemoryService, sendIpp, startIppServer } from "./ipp-client.ts";
 
 const run = promisify(execFile);

@@ -2,9 +2,9 @@
 // changed, and reported when unsupported.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Queue } from "../../../daemon/domain/printers/printing.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Queue } from "#domain/printers/printing.ts";
 import {
   boolean,
   collection,
@@ -17,9 +17,9 @@ import {
   numbersOf,
   textOf,
   textsOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
+} from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { fullCapabilities } from "./full-capabilities.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 

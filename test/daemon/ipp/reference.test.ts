@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { type TestContext, test } from "node:test";
-import { parseDocumentUri } from "../../../daemon/ipp/server/reference/reference.ts";
-import { boolean, integer, uri } from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
+import { parseDocumentUri } from "#ipp/server/reference/reference.ts";
+import { boolean, integer, uri } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 async function open(t: TestContext, server: Server, host = "127.0.0.1"): Promise<number> {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { request as httpRequest } from "node:http";
 import { test } from "node:test";
-import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
-import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
+import type { PriceName, PrinterName } from "#domain/ids.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import {
   attribute,
   booleanOf,
@@ -19,10 +19,10 @@ import {
   textOf,
   textsOf,
   uri,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
+} from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
 import {
   attributeNames,
   buildIppRequest,

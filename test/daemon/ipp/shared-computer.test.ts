@@ -1,21 +1,13 @@
 // Tests that the next person at a computer can neither read nor change the jobs that were sent from it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { mayCallerAccessJob } from "../../../daemon/ipp/server/caller-job-access.ts";
-import {
-  boolean,
-  group,
-  groupsOf,
-  integer,
-  keyword,
-  nameValue,
-  numberOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { mayCallerAccessJob } from "#ipp/server/caller-job-access.ts";
+import { boolean, group, groupsOf, integer, keyword, nameValue, numberOf } from "#ipp-protocol/build.ts";
+import { decode, encode } from "#ipp-protocol/codec.ts";
+import { jobStates, operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import {
   buildIppRequest,
   type IppRequest,

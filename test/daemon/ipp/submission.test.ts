@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync, deflateSync, gzipSync } from "node:zlib";
-import { unpackLimits } from "../../../daemon/ipp/server/compression.ts";
+import { unpackLimits } from "#ipp/server/compression.ts";
 import {
   attribute,
   boolean,
@@ -15,10 +15,10 @@ import {
   range,
   textOf,
   textsOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
+} from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { Fault } from "#runtime/faults.ts";
 import {
   type IppRequest,
   integerValue,

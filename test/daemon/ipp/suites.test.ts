@@ -7,20 +7,20 @@ import { userInfo } from "node:os";
 import { dirname } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { startCupsd } from "../../fakes/cupsd.ts";
-import { fixture } from "../../fixtures/make.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
-import { needsCupsd } from "../../setup/cupsd.ts";
+import { refuse } from "#domain/refusal.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { startCupsd } from "#test/fakes/cupsd.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
+import { needsCupsd } from "#test/setup/cupsd.ts";
 import {
   runSuite,
   type Score,
   type SuiteOptions,
   writeCorrectedAttributesSuite,
   wrongTest,
-} from "../../setup/ipptool.ts";
-import { needs } from "../../setup/tools.ts";
+} from "#test/setup/ipptool.ts";
+import { needs } from "#test/setup/tools.ts";
 import { MemoryService, startIppServer } from "./ipp-client.ts";
 
 const run = promisify(execFile);

@@ -1,5 +1,5 @@
 // Tests a held job over IPP: its attributes, changing it, and access to other users' jobs.
-import { fixedTls } from "../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -10,10 +10,11 @@ import {
   nameValue,
   numberOf,
   textOf,
-} from "../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
+} from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
 import { attributeNames, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 const documentOf = (message: Parameters<typeof groupOf>[0]) => groupOf(message, tags.document);

@@ -1,14 +1,9 @@
 // Tests parsing the messages of old LPD clients, and some invalid ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  formatQueueState,
-  parseControlFile,
-  parseLpdCommand,
-  parseLpdSubcommand,
-} from "../../../daemon/lpd/codec.ts";
-import { buildControlFile } from "../../../daemon/printing/printers/drivers/lpd-messages.ts";
-import { fc } from "../../runner/properties.ts";
+import { formatQueueState, parseControlFile, parseLpdCommand, parseLpdSubcommand } from "#lpd/codec.ts";
+import { buildControlFile } from "#printing/printers/drivers/lpd/lpd-messages.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const control = (text: string, encoding: BufferEncoding = "utf8") => [
   ...parseControlFile(Buffer.from(text, encoding)),

@@ -3,7 +3,7 @@
 // it when the user leaves. The next box that the user visits then fetches it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money/money.ts";
+import { money } from "#domain/money/money.ts";
 import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);

@@ -2,19 +2,19 @@
 // the budget holds, and nobody's own money moves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultConfig } from "../../../config/index.ts";
-import type { Account } from "../../../daemon/domain/money/account.ts";
-import type { CommandId, JobId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type Allowance, outstandingAllowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
-import { budgetAccount } from "../../../daemon/domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { offlinePolicy } from "../../../daemon/offline/overdraft-policy.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
+import { defaultConfig } from "#config/index.ts";
+import { type Allowance, outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import type { CommandId, JobId } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import type { Account } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { offlinePolicy } from "#offline/overdraft-policy.ts";
+import { keys } from "#state/storage/keys.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { letters } from "../state/limits/budget-fixtures.ts";
-import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";
 import { suspenseBalanceOf } from "../state/money/suspense-rows.ts";
+import { amelie, asAmelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 const id = budgetAccount(letters);
 const ownMoney = 50_000;

@@ -1,19 +1,19 @@
 // An in-memory command executor for tests of `daemon/offline/`. Each test box has its own replica of the
 // executor's key-value state.
-import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
-import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
-import { type BoxId, type CommandId, type PriceName, userAccount } from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Changes, Copy, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import { findViolations } from "../../../daemon/state/invariants.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import type { Stamp } from "../../../daemon/state/transaction-view.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { type DurableKeys, emptyKeys, projectionOf, SimStore } from "../../sim/store.ts";
+import { createExecutor, type RevisionChanges } from "#cluster/index.ts";
+import { type BoxId, type CommandId, type PriceName, userAccount } from "#domain/ids.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Changes, Copy, ProposalAnswer } from "#offline/cluster-interface.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
+import { findViolations } from "#state/invariants.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { type DurableKeys, emptyKeys, projectionOf, SimStore } from "#test/sim/store.ts";
 import { amelie, hall, operator, pages } from "../state/school.ts";
 
 export const creditAccount = userAccount(amelie);

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { declareDead } from "../../../daemon/offline/index.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { declareDead } from "#offline/index.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { newDirectory } from "./journals.ts";
 import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 

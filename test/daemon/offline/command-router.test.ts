@@ -2,10 +2,10 @@
 // there, and the state afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, CommandId, JobId, PriceName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import type { BoxId, CommandId, JobId, PriceName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isFault } from "#runtime/faults.ts";
+import { keys } from "#state/storage/keys.ts";
 import { buildDocumentFacts, jobOf } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 

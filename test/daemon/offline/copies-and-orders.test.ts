@@ -1,17 +1,17 @@
 // Tests copies and orders at a cut-off box. Amélie has 5.00, of which the box has borrowed 1.00.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { dateAt } from "../../../daemon/domain/calendar.ts";
-import type { JobId, OrderId, ReservationId } from "../../../daemon/domain/ids.ts";
-import type { Reservation } from "../../../daemon/domain/jobs/reservation.ts";
-import type { JobRow } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { defaultPrice } from "../../../daemon/state/decide/jobs/price-profiles.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import { dateAt } from "#domain/calendar.ts";
+import type { JobId, OrderId, ReservationId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
+import { keys } from "#state/storage/keys.ts";
 import { addCopier, makeCopies } from "../state/printers/copier-fixtures.ts";
 import { hall } from "../state/school.ts";
-import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";
+import { amelie, asAmelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 const evidence = { source: "paper-log", final: "completed", sent: true, impressions: 4 } as const;
 

@@ -3,11 +3,11 @@
 // reconnected and all users have retried, exactly a hundred pages have been printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/limits/quota.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { type QuotaAccount, quotaAccount } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { hall } from "../state/school.ts";
 import { Cluster, OfflineBox, operator } from "./offline-box.ts";
 

@@ -2,9 +2,9 @@
 // was lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);

@@ -1,17 +1,17 @@
 // Tests that an explanation allows for credit that is lent to boxes, and for the bounds of a cut-off box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Explanation } from "../../../daemon/domain/jobs/release-step.ts";
-import { answerQuery } from "../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../daemon/state/reader.ts";
-import { createRecordReader } from "../../../daemon/state/records.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { Explanation } from "#domain/jobs/release-step.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { buildCreditBreakdown } from "#features/credit/index.ts";
+import { answerQuery } from "#state/queries.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { createRecordReader } from "#state/storage/records.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { hall } from "../state/school.ts";
 import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
-import { buildCreditBreakdown } from "../../../daemon/features/credit/index.ts";
-import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
 
 function readerAt(place: OfflineBox): StateReader {
   const { replica } = place.offline;

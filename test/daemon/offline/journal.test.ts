@@ -17,9 +17,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import type { GrowingFile, JournalFiles } from "../../../daemon/offline/journal-files.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { fc } from "../../runner/properties.ts";
+import type { GrowingFile, JournalFiles } from "#offline/journal-files.ts";
+import { isFault } from "#runtime/faults.ts";
+import { fc } from "#test/runner/properties.ts";
 import { type NumberJournal, newDirectory, openNumberJournal, readFacts, toEntries } from "./journals.ts";
 
 const listJournalFiles = (directory: string): string[] =>

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { Journal } from "../../../daemon/offline/journal.ts";
-import { type JournalFiles, openJournalDirectory } from "../../../daemon/offline/journal-files.ts";
-import type { Log } from "../../../daemon/runtime/log.ts";
+import { Journal } from "#offline/journal.ts";
+import { type JournalFiles, openJournalDirectory } from "#offline/journal-files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 export const silentLog: Log = {
   debug: () => {},

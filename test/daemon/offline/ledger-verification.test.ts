@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
-import { openBooks, Verifier } from "../../../daemon/books/index.ts";
+import { BoxAccounting } from "#accounting.ts";
+import { openBooks, Verifier } from "#books/index.ts";
 import { newDirectory } from "./journals.ts";
 import { Cluster, OfflineBox } from "./offline-box.ts";
 

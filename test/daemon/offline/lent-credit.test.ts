@@ -2,11 +2,11 @@
 // Connected boxes return their part; a cut-off box keeps its part.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { amelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 const friend = "u-friend" as UserId;

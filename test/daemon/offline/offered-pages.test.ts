@@ -2,13 +2,13 @@
 // what it was lent, and a cut costs money only after a yes.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Account } from "../../../daemon/domain/money/account.ts";
-import { type JobId, userAccount } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { BeyondQuota } from "../../../daemon/domain/limits/quota.ts";
-import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import { type JobId, userAccount } from "#domain/ids.ts";
+import type { BeyondQuota } from "#domain/limits/quota.ts";
+import type { Account } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { buildDocumentFacts, hall, jobOf, pages } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 

@@ -2,28 +2,23 @@
 // its offline journal to a real disk. Time stands still until a test advances it.
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { defaultConfig } from "../../../config/index.ts";
-import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
-import type { BoxId, CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { type Money, money } from "../../../daemon/domain/money/money.ts";
-import type { Allowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../daemon/domain/jobs/reservation.ts";
-import type { Changes, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
-import {
-  type Offline,
-  type OfflineOptions,
-  offlinePolicy,
-  openOffline,
-} from "../../../daemon/offline/index.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { SettlementAnswer } from "../../../daemon/state/decide/jobs/settle.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import { createFastClock } from "../../fakes/clock.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
+import { defaultConfig } from "#config/index.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import type { BoxId, CommandId, JobId, UserId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Changes, ProposalAnswer } from "#offline/cluster-interface.ts";
+import { type Offline, type OfflineOptions, offlinePolicy, openOffline } from "#offline/index.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
 import {
   amelie,
   asAmelie,

@@ -1,11 +1,11 @@
 // Tests print rules at a box that is cut off: approvals, and the quota that is left.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Rule } from "../../../daemon/domain/limits/print-rule.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { hall } from "../state/school.ts";
-import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";
+import { amelie, asAmelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 const martin = "u-martin" as UserId;
 

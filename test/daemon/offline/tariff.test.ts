@@ -1,9 +1,9 @@
 // Tests that a box that is cut off charges by a price profile's tariff.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PriceName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { Cluster, OfflineBox, operator as by } from "./offline-box.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 test("a cut-off box charges the tariff's two-sided price for the sides that came out, and the cluster books it", async (t) => {
   const cluster = await new Cluster().found(50_000);

@@ -2,12 +2,12 @@
 // receipts are later booked exactly as they were issued.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import { isPosted } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { noAmounts, type TillLine, type TillState } from "../../../daemon/domain/money/till.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
+import { isPosted } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { noAmounts, type TillLine, type TillState } from "#domain/money/till.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { desk } from "../state/school.ts";
 import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 

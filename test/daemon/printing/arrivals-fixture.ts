@@ -1,25 +1,18 @@
 // Fixture for jobs that print as soon as they arrive, without a card. It uses the real decision logic, a
 // simulated printer, a simulated document inspector, and a manual clock.
 import assert from "node:assert/strict";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import { type DocumentFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type {
-  CommandId,
-  JobId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  UserId,
-} from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { Arrivals } from "../../../daemon/printing/jobs/accepted-jobs.ts";
-import { Releases } from "../../../daemon/printing/jobs/release.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import { fakeBox } from "../../fakes/api-box.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { Accounting } from "#accounting.ts";
+import type { CommandId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { type DocumentFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import { Releases } from "#printing/jobs/release.ts";
+import { Fault } from "#runtime/faults.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { box } from "../state/world.ts";
 import { discardingLog } from "./spool-fixture.ts";
 

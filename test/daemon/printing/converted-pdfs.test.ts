@@ -4,7 +4,7 @@ import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import { isFault } from "../../../daemon/runtime/faults.ts";
+import { isFault } from "#runtime/faults.ts";
 import {
   buildSpoolJob,
   createTempDirectory,

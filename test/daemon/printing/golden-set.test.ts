@@ -3,15 +3,15 @@
 // out independently of the code.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { asBooklet, packFacts, plainTicket, type Ticket } from "../../../daemon/domain/jobs/document.ts";
-import type { PriceName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type PriceProfile, quoteDocument } from "../../../daemon/domain/jobs/price.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { fixture } from "../../fixtures/make.ts";
-import { needs } from "../../setup/tools.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { type PriceProfile, quoteDocument } from "#domain/jobs/charges/price.ts";
+import { asBooklet, packFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { needs } from "#test/setup/tools.ts";
 import { inspectFixture, quietLog } from "./documents/inspect/inspection-fixture.ts";
 
 const profile: PriceProfile = { name: "any" as PriceName, mono: money(1), color: money(1), sizes: {} };

@@ -2,14 +2,14 @@
 // real spool and a manual clock, and simulated slow clients.
 import { readdir } from "node:fs/promises";
 import type { TestContext } from "node:test";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { createIntake, type Intake } from "../../../daemon/printing/jobs/intake.ts";
-import type { Submission } from "../../../daemon/printing/jobs/submission.ts";
-import type { Spool, SpoolLimits } from "../../../daemon/printing/spool/spool.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { BoxId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { createIntake, type Intake } from "#printing/jobs/intake.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import type { Spool, SpoolLimits } from "#printing/spool/spool.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { createTempDirectory, discardingLog, generousSpoolLimits, openSpool } from "./spool-fixture.ts";
 
 export const pdf = "application/pdf";

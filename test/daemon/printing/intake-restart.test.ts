@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { LeftoverState } from "../../../daemon/printing/jobs/intake.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { LeftoverState } from "#printing/jobs/intake.ts";
 import {
   buildSubmission,
   createIntakeFixture,

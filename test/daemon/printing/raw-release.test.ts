@@ -2,23 +2,16 @@
 // for the pages that the printer counted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type {
-  CommandId,
-  JobId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  UserId,
-} from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { createDelivery } from "../../../daemon/printing/jobs/delivery.ts";
-import { Releases, type RunningRelease } from "../../../daemon/printing/jobs/release.ts";
-import { openPrinter } from "../../../daemon/printing/printers/drivers/registry.ts";
-import { fakeBox } from "../../fakes/api-box.ts";
-import { createFastClock } from "../../fakes/clock.ts";
-import { type PjlPrinterOptions, startPjlPrinter } from "../../fakes/pjl-printer.ts";
+import type { CommandId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createDelivery } from "#printing/jobs/delivery.ts";
+import { Releases, type RunningRelease } from "#printing/jobs/release.ts";
+import { openPrinter } from "#printing/printers/drivers/registry.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { type PjlPrinterOptions, startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
 import { box } from "../state/world.ts";
 import { discardingLog } from "./spool-fixture.ts";
 

@@ -1,8 +1,8 @@
 // Child process that writes small documents into a spool with an intermittently failing disk, and prints each
 // outcome, until it is killed. Usage: node refused-child.ts <spool directory>
-import { Spool } from "../../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { Spool } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 import {
   boxKey,
   buildSpoolJob,

@@ -2,21 +2,21 @@
 // the same response.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { Recovery } from "../../../daemon/printing/jobs/crash-recovery.ts";
-import { type Deliver, Releases } from "../../../daemon/printing/jobs/release.ts";
-import type { PrintOrder } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
-import type { Spool } from "../../../daemon/printing/spool/spool.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
-import { fakeBox } from "../../fakes/api-box.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { partial } from "../../fakes/partial.ts";
+import type { Accounting } from "#accounting.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { Recovery } from "#printing/jobs/crash-recovery.ts";
+import { type Deliver, Releases } from "#printing/jobs/release.ts";
+import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import { Fault } from "#runtime/faults.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { box } from "../state/world.ts";
 import { discardingLog } from "./spool-fixture.ts";
 

@@ -4,17 +4,13 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobId } from "../../../daemon/domain/ids.ts";
-import { jobFile } from "../../../daemon/printing/spool/disk.ts";
-import { deriveSpoolKeys, unwrapSlotKey } from "../../../daemon/printing/spool/format.ts";
-import { readDocument, readHeader } from "../../../daemon/printing/spool/reader.ts";
-import {
-  sharedBufferBytes,
-  SmallFileWriter,
-  writerIdleMs,
-} from "../../../daemon/printing/spool/small-file-writer.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { JobId } from "#domain/ids.ts";
+import { jobFile } from "#printing/spool/disk.ts";
+import { deriveSpoolKeys, unwrapSlotKey } from "#printing/spool/format.ts";
+import { readDocument, readHeader } from "#printing/spool/reader.ts";
+import { SmallFileWriter, sharedBufferBytes, writerIdleMs } from "#printing/spool/small-file-writer.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { buildSpoolJob, createTempDirectory, randomDocument, readAll, sha256 } from "./spool-fixture.ts";
 
 const pageOf = (job: ReturnType<typeof buildSpoolJob>) => ({

@@ -9,14 +9,14 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { isSweep } from "../../runner/sweeps.ts";
-import { needs } from "../../setup/tools.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { createIntake } from "#printing/jobs/intake.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
 import {
   assertAccepted,
   buildSpoolJob,

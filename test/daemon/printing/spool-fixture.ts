@@ -4,20 +4,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import {
-  Spool,
-  type SpoolFile,
-  type SpoolLimits,
-  type SpoolParts,
-} from "../../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createLog, type Log } from "../../../daemon/runtime/log.ts";
-import { systemRandom, uuidv7 } from "../../../daemon/runtime/random.ts";
-import { testStart } from "../../fakes/clock.ts";
+import type { BoxId, JobId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { Spool, type SpoolFile, type SpoolLimits, type SpoolParts } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog, type Log } from "#runtime/logs/log.ts";
+import { systemRandom, uuidv7 } from "#runtime/random.ts";
+import { testStart } from "#test/fakes/clock.ts";
 
 export const boxKey = Buffer.alloc(32, 7);
 export const generousSpoolLimits: SpoolLimits = {

@@ -1,16 +1,16 @@
 // Child process that keeps submitting jobs and prints each acknowledgement, until the test kills it or breaks
 // its disk. Usage: node submitting-child.ts <spool directory>
 
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
-import type { Submission } from "../../../daemon/printing/jobs/submission.ts";
-import { Spool } from "../../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
+import type { BoxId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { createIntake } from "#printing/jobs/intake.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import { Spool } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import { systemRandom } from "#runtime/random.ts";
 import { boxKey, discardingLog, generousSpoolLimits, randomDocument } from "./spool-fixture.ts";
 
 const [directory = ""] = process.argv.slice(2);

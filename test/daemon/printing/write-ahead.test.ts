@@ -5,14 +5,14 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { copyFile, cp, mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { JobId } from "../../../daemon/domain/ids.ts";
-import { jobFile } from "../../../daemon/printing/spool/disk.ts";
-import { keyPlace, slotBytes } from "../../../daemon/printing/spool/format.ts";
-import { FileSystemSync } from "../../../daemon/printing/spool/whole-sync.ts";
-import { type JobFile, WriteAheadLog } from "../../../daemon/printing/spool/write-ahead.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { until } from "../../cluster/until.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { JobId } from "#domain/ids.ts";
+import { jobFile } from "#printing/spool/disk.ts";
+import { keyPlace, slotBytes } from "#printing/spool/format.ts";
+import { FileSystemSync } from "#printing/spool/whole-sync.ts";
+import { type JobFile, WriteAheadLog } from "#printing/spool/write-ahead.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { until } from "#test/cluster/until.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   buildSpoolJob,
   createTempDirectory,

@@ -2,10 +2,10 @@
 // nothing waiting.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BoundedQueue, createBoundedQueue } from "../../../daemon/runtime/bounded-queue.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { fc } from "../../runner/properties.ts";
+import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
+import { isFault } from "#runtime/faults.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const queueOf = (clock: ManualClock, more: { maxRunning?: number; maxWaiting?: number } = {}): BoundedQueue =>
   createBoundedQueue({ name: "test", clock, maxRunning: 1, maxWaiting: 10, maxPauseMs: 5_000, ...more });

@@ -2,9 +2,9 @@
 // stuck, only the first requests are delayed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createCatchUp, maxCatchUpMs } from "../../../daemon/runtime/catch-up.ts";
-import { yieldToEventLoop } from "../../../daemon/runtime/event-loop.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { createCatchUp, maxCatchUpMs } from "#runtime/catch-up.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const isResolved = (promise: Promise<void>): Promise<boolean> =>
   Promise.race([promise.then(() => true), yieldToEventLoop().then(() => false)]);

@@ -4,10 +4,10 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
-import { type ClockWatch, type MachineTime, watchClock } from "../../../daemon/runtime/clock-watch.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { type ClockWatch, type MachineTime, watchClock } from "#runtime/clock-watch.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const log = createLog({ level: "error" });
 const hour = 60 * 60_000;

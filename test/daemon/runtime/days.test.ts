@@ -1,7 +1,7 @@
 // Tests day boundaries in a site's time zone, including daylight saving changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { beginningOf, dayAt, lastDays } from "../../../daemon/runtime/days.ts";
+import { beginningOf, dayAt, lastDays } from "#runtime/days.ts";
 
 const dayLengths = (now: number, zone: string) =>
   lastDays(now, 3, zone).map(({ day, from, to }) => `${day} ${(to - from) / 3_600_000}`);

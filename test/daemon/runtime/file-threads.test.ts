@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
-import { streamFileFromThread } from "../../../daemon/runtime/file-threads/runner.ts";
+import { streamFileFromThread } from "#runtime/file-threads/runner.ts";
 
 test("a download that is given up before its first piece ends its thread", async (t) => {
   const script = `import { parentPort } from "node:worker_threads";

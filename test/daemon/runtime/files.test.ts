@@ -5,8 +5,8 @@ import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { makeDirectory } from "../../../daemon/runtime/files.ts";
+import { isFault } from "#runtime/faults.ts";
+import { makeDirectory } from "#runtime/files.ts";
 import { runQuoin } from "../cli/quoin.ts";
 
 test("a directory is created owner-only with its parents, and may already exist", async (t) => {

@@ -1,9 +1,9 @@
 // Tests that event-loop stalls are reported if the box caused them, but not if other programs had the CPU.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
-import { watchLoop } from "../../../daemon/runtime/loop-watch.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { watchLoop } from "#runtime/loop-watch.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 function startWatch() {
   const clock = new ManualClock();

@@ -8,20 +8,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
-import { type Config, defaultConfig } from "../../../config/index.ts";
-import type { Core } from "../../../daemon/core.ts";
-import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
-import { checkMail } from "../../../daemon/features/diagnosis/findings/mail.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { Mailer, maxQueuedMails } from "../../../daemon/runtime/mail/outgoing-mail-queue.ts";
-import type { Mail } from "../../../daemon/runtime/mail/smtp.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { createSealing } from "../../../daemon/runtime/text-encryption.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { mailSettings, noTokens } from "../../fakes/mail-settings.ts";
-import { partial } from "../../fakes/partial.ts";
-import { startSmtpServer } from "../../fakes/smtp-server.ts";
+import { type Config, defaultConfig } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { checkMail } from "#features/diagnosis/findings/mail.ts";
+import { issueCertificate, makeAuthority } from "#features/network/certificates/authority.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createTextCipher } from "#runtime/crypto/text-encryption.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { Mailer, maxQueuedMails } from "#runtime/mail/outgoing-mail-queue.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const letter: Mail = {
   to: "amelie@school.example",
@@ -29,7 +29,7 @@ const letter: Mail = {
   text: "Voici.\n.\nFin.",
   language: "fr",
 };
-const secrets = createSealing(createSecretKey(randomBytes(32)), systemRandom);
+const secrets = createTextCipher(createSecretKey(randomBytes(32)), systemRandom);
 const quiet = createLog({ level: "error", sink: { write: () => undefined } });
 
 async function setUpMailer(t: TestContext, mail: Config["mail"], clock = new ManualClock()) {

@@ -1,7 +1,7 @@
 // Tests freeing memory explicitly, and that memory still in use is not freed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { freeBuffer } from "../../../daemon/runtime/memory.ts";
+import { freeBuffer } from "#runtime/memory.ts";
 
 test("freeing a buffer empties it at once, but leaves it intact if it is part of a larger one", () => {
   const own = new Uint8Array(40_000).fill(7);

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { strToU8, zipSync } from "fflate";
-import { readRowBatches } from "../../../daemon/runtime/sheets/sheet-parser.ts";
-import { toOpenDocument } from "../../fixtures/open-document.ts";
+import { readRowBatches } from "#runtime/sheets/sheet-parser.ts";
+import { toOpenDocument } from "#test/fixtures/open-document.ts";
 
 async function read(file: Uint8Array, choice = {}): Promise<unknown[]> {
   const found: unknown[] = [];

@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { runEvery } from "../../../daemon/runtime/periodic-tasks.ts";
-import { createShutdown } from "../../../daemon/runtime/shutdown.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import { createShutdown } from "#runtime/shutdown.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

@@ -18,9 +18,9 @@ import {
   type Sandbox,
   scratchFolder,
   startConfined,
-} from "../../../daemon/runtime/sandbox.ts";
-import { machineSandbox } from "../../setup/sandbox.ts";
-import { scratchFiles } from "../../setup/scratch.ts";
+} from "#runtime/sandbox.ts";
+import { machineSandbox } from "#test/setup/sandbox.ts";
+import { scratchFiles } from "#test/setup/scratch.ts";
 
 const limits: Limits = { addressBytes: 200_000_000, cpuSeconds: 1, fileBytes: 1_000, openFiles: 32 };
 

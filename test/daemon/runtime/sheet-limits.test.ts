@@ -1,9 +1,9 @@
 // Tests that spreadsheets beyond a limit are refused by name, and that untidy real ones are read.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { collectRows } from "../../../daemon/runtime/sheets/sheet.ts";
-import { readSheetRows } from "../../fixtures/sheet-rows.ts";
-import { buildWorkbook, sharedTextRow, withDeclaredSize } from "../../fixtures/workbooks.ts";
+import { collectRows } from "#runtime/sheets/sheet.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { buildWorkbook, sharedTextRow, withDeclaredSize } from "#test/fixtures/workbooks.ts";
 
 const readText = (text: string) => readSheetRows(Buffer.from(text));
 const login = [{ row: 1, cells: ["login"] }];

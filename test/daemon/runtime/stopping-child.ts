@@ -1,8 +1,8 @@
 // Child process that waits for a shutdown signal. Usage: node stopping-child.ts [fails]
 import { createServer } from "node:net";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../daemon/runtime/log.ts";
-import { createShutdown } from "../../../daemon/runtime/shutdown.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { createShutdown } from "#runtime/shutdown.ts";
 
 const shutdown = createShutdown({ clock: systemClock, log: createLog({ level: "error" }) });
 const server = createServer().listen(0, "127.0.0.1", () => process.stdout.write("ready\n"));

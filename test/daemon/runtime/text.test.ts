@@ -1,7 +1,7 @@
 // Tests decoding text in every encoding that common programs save.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeText } from "../../../daemon/runtime/text.ts";
+import { decodeText } from "#runtime/text.ts";
 
 test("text decodes the same from each encoding, without its byte order mark", () => {
   const text = "name: Lycée\r\n";

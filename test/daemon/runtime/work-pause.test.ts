@@ -1,8 +1,8 @@
 // Tests that long work waits for a release, and that no number of releases starves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxOwedMs, maxPauseMs, WorkPause } from "../../../daemon/runtime/work-pause.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { maxOwedMs, maxPauseMs, WorkPause } from "#runtime/work-pause.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /** Returns how long work has to wait on the test's clock. */
 async function measureWait(clock: ManualClock, pause: WorkPause): Promise<number> {

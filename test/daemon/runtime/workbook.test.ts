@@ -4,11 +4,11 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/node";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { readSheetInWorker } from "../../../daemon/runtime/sheets/sheet-reader.ts";
-import { readSheetRows } from "../../fixtures/sheet-rows.ts";
-import { workbook } from "../../fixtures/workbook.ts";
-import { buildWorkbook } from "../../fixtures/workbooks.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { readSheetInWorker } from "#runtime/sheets/sheet-reader.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { workbook } from "#test/fixtures/workbook.ts";
+import { buildWorkbook } from "#test/fixtures/workbooks.ts";
 
 const readInWorker = (file: Uint8Array) => readSheetInWorker(Readable.from([file]), systemClock);
 

@@ -5,15 +5,15 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { settings } from "../../../config/index.ts";
-import { readSettings, type SettingsSources } from "../../../daemon/settings/layered-settings.ts";
-import { undoSettings } from "../../../daemon/settings/settings-file.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import { settings as en } from "../../../daemon/words/en/settings.ts";
-import { sections as enSections } from "../../../daemon/words/en/setting-sections.ts";
-import { musts } from "../../../daemon/words/fr/setting-values.ts";
-import { settings as fr } from "../../../daemon/words/fr/settings.ts";
-import { sections as frSections } from "../../../daemon/words/fr/setting-sections.ts";
+import { settings } from "#config/index.ts";
+import { isFault } from "#runtime/faults.ts";
+import { readSettings, type SettingsSources } from "#settings/layered-settings.ts";
+import { undoSettings } from "#settings/settings-file.ts";
+import { sections as enSections } from "#words/en/setting-sections.ts";
+import { settings as en } from "#words/en/settings.ts";
+import { sections as frSections } from "#words/fr/setting-sections.ts";
+import { musts } from "#words/fr/setting-values.ts";
+import { settings as fr } from "#words/fr/settings.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-settings-"));
 after(() => rmSync(root, { recursive: true }));

@@ -5,17 +5,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import type { NoticeDefaults } from "../../../daemon/domain/reports/user-notification.ts";
-import { readSettings } from "../../../daemon/settings/layered-settings.ts";
-import {
-  recordNotices,
-  recordSettingsChanges,
-  type SettingsRecord,
-} from "../../../daemon/settings/recorded-settings.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { NoticeDefaults } from "#domain/reports/user-notification.ts";
+import { readSettings } from "#settings/layered-settings.ts";
+import { recordNotices, recordSettingsChanges, type SettingsRecord } from "#settings/recorded-settings.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { discardingLog } from "../printing/spool-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-recorded-"));

@@ -1,9 +1,9 @@
 // Tests that a box says so when the site's currency replaces the one in its own settings file.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatOwnSettings } from "../../../config/index.ts";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { checkSharedSettings } from "../../../daemon/features/diagnosis/findings/settings.ts";
+import { formatOwnSettings } from "#config/index.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { checkSharedSettings } from "#features/diagnosis/findings/settings.ts";
 import { Site, type TestBox } from "./site-fixture.ts";
 
 const findingsAt = ({ shared, config }: TestBox, now: number) => [

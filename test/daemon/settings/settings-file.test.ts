@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { CertificateFiles } from "../../../daemon/features/network/certificates/certificate-files.ts";
-import { readSettings } from "../../../daemon/settings/layered-settings.ts";
-import { ensureFileKey, fileKeyName } from "../../../daemon/runtime/file-key.ts";
-import { undoSettings } from "../../../daemon/settings/settings-file.ts";
+import { CertificateFiles } from "#features/network/certificates/certificate-files.ts";
+import { ensureFileKey, fileKeyName } from "#runtime/crypto/file-key.ts";
+import { readSettings } from "#settings/layered-settings.ts";
+import { undoSettings } from "#settings/settings-file.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-settings-file-"));
 after(() => rmSync(root, { recursive: true }));
@@ -38,7 +38,7 @@ test("plaintext passwords in the settings file are not rewritten on loading, and
   const box = createBox();
   const settings = await box.open();
   assert.equal(box.stored(), plainFile);
-  await settings.sealSecrets();
+  await settings.encryptSecrets();
   assert.doesNotMatch(box.stored(), /12345|0042|25F512BA/);
   assert.match(box.stored(), /# our provider/);
   assert.deepEqual((await box.open()).config, settings.config);
@@ -48,7 +48,7 @@ test("plaintext passwords in the settings file are not rewritten on loading, and
 test("secrets in rolled-back settings stay encrypted", async () => {
   const box = createBox();
   const settings = await box.open();
-  await settings.sealSecrets();
+  await settings.encryptSecrets();
   assert.equal(await settings.change({ values: { "snmp.community": "hidden" }, ...by }), undefined);
   assert.equal(await undoSettings(box.data, settings.startedWith), true);
   assert.doesNotMatch(box.stored() + readFileSync(join(box.data, "settings.refused.yaml")), /12345|hidden/);
@@ -57,7 +57,7 @@ test("secrets in rolled-back settings stay encrypted", async () => {
 
 test("without its key a box starts, and names the secrets that it cannot read", async () => {
   const box = createBox();
-  await (await box.open()).sealSecrets();
+  await (await box.open()).encryptSecrets();
   rmSync(join(box.data, fileKeyName));
   const { config, unreadable } = await box.open();
   assert.deepEqual([config.mail.server, config.mail.password], ["smtp.school.example", ""]);
@@ -79,7 +79,7 @@ test("an ACME HMAC key that was stored in plaintext gets encrypted", async () =>
   await files.saveChoice(chosen);
   await ensureFileKey(data);
   assert.deepEqual(await files.chosen(), chosen);
-  await files.sealSecrets();
+  await files.encryptSecrets();
   assert.doesNotMatch(readFileSync(join(data, "secrets/tls/chosen.json"), "utf8"), /plain-hmac/);
   assert.deepEqual(await files.chosen(), chosen);
 });

@@ -1,13 +1,13 @@
 // Tests the settings that boxes share: joining, the upgrade, secrets, races, cuts, restarts and replacement.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatOwnSettings } from "../../../config/index.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { keepCertificate } from "../../../daemon/features/network/certificates/kept-certificate.ts";
-import { hasRestartTurn } from "../../../daemon/settings/restart-turns.ts";
-import { listSecretsFor } from "../../../daemon/settings/setting-secrets.ts";
+import { formatOwnSettings } from "#config/index.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { keepCertificate } from "#features/network/certificates/kept-certificate.ts";
+import { hasRestartTurn } from "#settings/restart-order.ts";
+import { listSecretsFor } from "#settings/setting-secrets.ts";
+import { siteSettings } from "#settings/settings-in-state.ts";
 import { handOver, Site, secrets, type TestBox } from "./site-fixture.ts";
-import { siteSettings } from "../../../daemon/settings/settings-in-state.ts";
 
 const mail = { "mail.server": "smtp.one.example", "mail.password": "first secret" };
 const differencesAt = ({ shared }: TestBox): string[] =>

@@ -3,29 +3,25 @@ import { createSecretKey } from "node:crypto";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { createSealing } from "../../../daemon/runtime/text-encryption.ts";
-import {
-  type BoxSettings,
-  readSettings,
-  type SettingsChange,
-} from "../../../daemon/settings/layered-settings.ts";
-import { listSecretsFor } from "../../../daemon/settings/setting-secrets.ts";
-import { SettingsInState } from "../../../daemon/settings/settings-in-state.ts";
-import { SharedSettings } from "../../../daemon/settings/shared-settings.ts";
-import type { Command, CommandName } from "../../../daemon/state/commands.ts";
-import { handOverSettings } from "../../../daemon/state/decide/boxes/settings.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import type { ReadableKeys } from "../../../daemon/state/records.ts";
-import { View } from "../../../daemon/state/transaction-view.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { refuse } from "#domain/refusal.ts";
+import { createTextCipher } from "#runtime/crypto/text-encryption.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { type BoxSettings, readSettings, type SettingsChange } from "#settings/layered-settings.ts";
+import { listSecretsFor } from "#settings/setting-secrets.ts";
+import { SettingsInState } from "#settings/settings-in-state.ts";
+import { SharedSettings } from "#settings/shared-settings.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { handOverSettings } from "#state/decide/boxes/settings.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { ReadableKeys } from "#state/storage/records.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import { discardingLog } from "../printing/spool-fixture.ts";
 import { World } from "../state/world.ts";
 
-export const secrets = createSealing(createSecretKey(Buffer.alloc(32, 7)), systemRandom);
+export const secrets = createTextCipher(createSecretKey(Buffer.alloc(32, 7)), systemRandom);
 
 interface BoxPlan {
   readonly role?: "voter" | "observer" | "alone";

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { followProjection } from "../../../cluster/index.ts";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
-import { testStart } from "../../fakes/clock.ts";
-import { until } from "../../runner/deadline.ts";
+import { BoxAccounting } from "#accounting.ts";
+import { followProjection } from "#cluster/index.ts";
+import { testStart } from "#test/fakes/clock.ts";
+import { until } from "#test/runner/deadline.ts";
 import { openBooksFixture } from "../books/books-fixture.ts";
 
 test("a box that sees no ledger rows still reports a new quota and new credit", async (t) => {

@@ -11,14 +11,14 @@ import {
   type QueueName,
   type ReservationId,
   type TerminalName,
-  userAccount,
   type UserId,
-} from "../../../daemon/domain/ids.ts";
-import type { JobDocument } from "../../../daemon/domain/jobs/job.ts";
-import type { SourceRun } from "../../../daemon/domain/people/user-source.ts";
-import type { Command, CommandName } from "../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+  userAccount,
+} from "#domain/ids.ts";
+import type { JobDocument } from "#domain/jobs/job.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, buildDocumentFacts, directory, jobOf, operator } from "./school.ts";
 import type { World } from "./world.ts";
 

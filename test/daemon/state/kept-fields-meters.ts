@@ -1,5 +1,5 @@
 // Sample commands about meter readings and leases, for `kept-fields.test.ts`.
-import { addDays } from "../../../daemon/domain/calendar.ts";
+import { addDays } from "#domain/calendar.ts";
 import { by, type Samples } from "./kept-fields-fixtures.ts";
 import { hall } from "./school.ts";
 import { box } from "./world.ts";

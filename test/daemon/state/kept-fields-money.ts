@@ -2,54 +2,54 @@
 import {
   type CommandId,
   type ContractName,
-  paymentCreditCommandId,
   type PaymentId,
-  refundCommandId,
+  paymentCreditCommandId,
   type ReservationId,
-  reversalCommandId,
   type RowId,
+  refundCommandId,
+  reversalCommandId,
   rowId,
   suspenseAccount,
-  takeBackCommandId,
   type TillName,
-  undoIdOf,
+  takeBackCommandId,
   type UserId,
-} from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { noAmounts, type TillState } from "../../../daemon/domain/money/till.ts";
-import type { BookCorrectionCommands } from "../../../daemon/state/decide/money/book-corrections.ts";
-import type { BudgetCommands } from "../../../daemon/state/decide/limits/budgets.ts";
-import type { ChargeMoveCommands } from "../../../daemon/state/decide/money/charge-move.ts";
-import type { BudgetMemberCommands } from "../../../daemon/state/decide/limits/budget-members.ts";
-import type { BudgetOpeningCommands } from "../../../daemon/state/decide/limits/budget-opening.ts";
-import type { CreditCorrectionCommands } from "../../../daemon/state/decide/money/credit-corrections.ts";
-import type { DebtCommands } from "../../../daemon/state/decide/money/debts.ts";
-import type { GrantPlanCommands } from "../../../daemon/state/decide/money/grant-plans.ts";
-import type { HeldPaymentCommands } from "../../../daemon/state/decide/money/held-payments.ts";
-import type { LatePageCommands } from "../../../daemon/state/decide/jobs/late-pages.ts";
-import type { PayOutCommands } from "../../../daemon/state/decide/money/pay-outs-and-transfers.ts";
-import type { MonthClosingCommands } from "../../../daemon/state/decide/money/month-closing.ts";
-import type { PayerCommands } from "../../../daemon/state/decide/limits/payers.ts";
-import type { PaymentFindingCommands } from "../../../daemon/state/decide/money/payment-findings.ts";
-import type { PaymentCommands } from "../../../daemon/state/decide/money/payments.ts";
-import type { RefundCommands } from "../../../daemon/state/decide/money/refund.ts";
-import type { RefundRequestCommands } from "../../../daemon/state/decide/money/refund-requests.ts";
-import type { TillCountCommands } from "../../../daemon/state/decide/money/till-opening-and-closing.ts";
-import type { TillShortageCommands } from "../../../daemon/state/decide/money/till-shortages.ts";
-import type { TillCommands } from "../../../daemon/state/decide/money/tills.ts";
-import type { CreditCommands } from "../../../daemon/state/decide/money/top-ups-and-corrections.ts";
-import type { BookkeepingCommands } from "../../../daemon/state/decide/money/bookkeeping.ts";
-import type { VatCommands } from "../../../daemon/state/decide/money/vat-setting.ts";
-import type { VoucherCommands } from "../../../daemon/state/decide/money/vouchers.ts";
-import { keys } from "../../../daemon/state/keys.ts";
-import { closingOf, frenchBookkeeping } from "./limits/budget-fixtures.ts";
-import { by, contract, debtor, j1, last, type Samples, visitor } from "./kept-fields-fixtures.ts";
-import { amelie, asAmelie, byBox, desk, printedEvidence } from "./school.ts";
+  undoIdOf,
+} from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { contraAccountOf } from "#domain/money/movement.ts";
+import { noAmounts, type TillState } from "#domain/money/till.ts";
+import type { LatePageCommands } from "#state/decide/jobs/late-pages.ts";
+import type { BudgetMemberCommands } from "#state/decide/limits/budget-members.ts";
+import type { BudgetOpeningCommands } from "#state/decide/limits/budget-opening.ts";
+import type { BudgetCommands } from "#state/decide/limits/budgets.ts";
+import type { PayerCommands } from "#state/decide/limits/payers.ts";
+import type { BookCorrectionCommands } from "#state/decide/money/book-corrections.ts";
+import type { BookkeepingCommands } from "#state/decide/money/bookkeeping.ts";
+import type { ChargeMoveCommands } from "#state/decide/money/charge-move.ts";
+import type { CreditCorrectionCommands } from "#state/decide/money/credit-corrections.ts";
+import type { DebtCommands } from "#state/decide/money/debts.ts";
+import type { GrantPlanCommands } from "#state/decide/money/grant-plans.ts";
+import type { HeldPaymentCommands } from "#state/decide/money/held-payments.ts";
+import { contraLeg } from "#state/decide/money/legs.ts";
+import type { MonthClosingCommands } from "#state/decide/money/month-closing.ts";
+import type { PayOutCommands } from "#state/decide/money/pay-outs-and-transfers.ts";
+import type { PaymentFindingCommands } from "#state/decide/money/payment-findings.ts";
+import type { PaymentCommands } from "#state/decide/money/payments.ts";
+import type { RefundCommands } from "#state/decide/money/refund.ts";
+import type { RefundRequestCommands } from "#state/decide/money/refund-requests.ts";
+import type { SuspenseCommands } from "#state/decide/money/suspense-clearing.ts";
+import type { TillCountCommands } from "#state/decide/money/till-opening-and-closing.ts";
+import type { TillShortageCommands } from "#state/decide/money/till-shortages.ts";
+import type { TillCommands } from "#state/decide/money/tills.ts";
+import type { CreditCommands } from "#state/decide/money/top-ups-and-corrections.ts";
+import type { VatCommands } from "#state/decide/money/vat-setting.ts";
+import type { VoucherCommands } from "#state/decide/money/vouchers.ts";
+import { keys } from "#state/storage/keys.ts";
 import { settleUnconfirmed, unknownReservation } from "./jobs/unconfirmed-print.ts";
+import { by, contract, debtor, j1, last, type Samples, visitor } from "./kept-fields-fixtures.ts";
+import { closingOf, frenchBookkeeping } from "./limits/budget-fixtures.ts";
+import { amelie, asAmelie, byBox, desk, printedEvidence } from "./school.ts";
 import { box, type World } from "./world.ts";
-import { contraLeg } from "../../../daemon/state/decide/money/legs.ts";
-import { contraAccountOf } from "../../../daemon/domain/money/movement.ts";
-import type { SuspenseCommands } from "../../../daemon/state/decide/money/suspense-clearing.ts";
 
 const letters = { kind: "department", name: "letters" } as const;
 

@@ -1,5 +1,5 @@
 // The sample command about patrons for the test of kept fields.
-import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { UserId } from "#domain/ids.ts";
 import { by, type Samples } from "./kept-fields-fixtures.ts";
 
 export const patronSamples: Samples<"record-patron"> = {

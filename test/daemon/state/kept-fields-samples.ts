@@ -1,5 +1,5 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
-import { boxOutOfUseMs } from "../../../daemon/domain/boxes/box.ts";
+import { boxOutOfUseMs } from "#domain/boxes/box.ts";
 import type {
   CommandId,
   JobId,
@@ -9,12 +9,12 @@ import type {
   RowId,
   SourceName,
   UserId,
-} from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { PrintRoomOrder } from "../../../daemon/domain/jobs/print-room-order.ts";
-import type { CommandName } from "../../../daemon/state/commands.ts";
-import type { ScimResource } from "../../../daemon/domain/people/scim.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+} from "#domain/ids.ts";
+import type { PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { money } from "#domain/money/money.ts";
+import type { ScimResource } from "#domain/people/scim.ts";
+import type { CommandName } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   account,
   annex,
@@ -43,6 +43,7 @@ import {
 import { meterSamples } from "./kept-fields-meters.ts";
 import { moneySamples } from "./kept-fields-money.ts";
 import { patronSamples } from "./kept-fields-patrons.ts";
+import { senderSamples } from "./kept-fields-senders.ts";
 import { settingsSamples } from "./kept-fields-settings.ts";
 import { upkeepSamples } from "./kept-fields-upkeep.ts";
 import {
@@ -61,7 +62,6 @@ import {
 } from "./school.ts";
 import { listMailOrders } from "./stored-world.ts";
 import { box } from "./world.ts";
-import { senderSamples } from "./kept-fields-senders.ts";
 
 export const pushedGroup = { source: "okta" as SourceName, type: "Group", id: "g" } as const;
 

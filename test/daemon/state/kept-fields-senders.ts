@@ -1,5 +1,5 @@
 // Samples of the commands about claims, taught names and shared addresses, for the test of kept fields.
-import type { SenderCommands } from "../../../daemon/state/decide/jobs/senders.ts";
+import type { SenderCommands } from "#state/decide/jobs/senders.ts";
 import { by, j2, nobody, type Samples } from "./kept-fields-fixtures.ts";
 import { amelie, asAmelie, byBox } from "./school.ts";
 

@@ -1,5 +1,5 @@
 // Samples of the commands of rollouts and nightly backups, for the test of kept fields.
-import type { RolloutCommands } from "../../../daemon/state/decide/boxes/rollouts.ts";
+import type { RolloutCommands } from "#state/decide/boxes/rollouts.ts";
 import { by, type Samples } from "./kept-fields-fixtures.ts";
 import { box } from "./world.ts";
 

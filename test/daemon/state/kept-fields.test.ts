@@ -3,13 +3,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boxOutOfUseMs } from "../../../daemon/domain/boxes/box.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Command, CommandName } from "../../../daemon/state/commands.ts";
-import { decide } from "../../../daemon/state/decide/index.ts";
-import { isTablePage } from "../../../daemon/state/table-records.ts";
-import { View } from "../../../daemon/state/transaction-view.ts";
-import { fc, testSeed } from "../../runner/properties.ts";
+import { boxOutOfUseMs } from "#domain/boxes/box.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { decide } from "#state/decide/index.ts";
+import { isTablePage } from "#state/storage/table-records.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import { fc, testSeed } from "#test/runner/properties.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
 import { box } from "./world.ts";

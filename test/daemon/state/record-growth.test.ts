@@ -3,10 +3,10 @@
 // itself.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { mayBeLong } from "../../../daemon/state/long-records.ts";
-import { isTablePage } from "../../../daemon/state/table-records.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { mayBeLong } from "#state/storage/long-records.ts";
+import { isTablePage } from "#state/storage/table-records.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
 import { executeStored, setFeatureLevel } from "./stored-world.ts";

@@ -1,7 +1,7 @@
 // A state in which each sample command of `kept-fields-samples.ts` can succeed.
-import type { CommandId, JobId, OrderId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
+import type { CommandId, JobId, OrderId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Command } from "#state/commands.ts";
 import { by, debtor, firstOrder, j1, joinCommand, second, third, visitor } from "./kept-fields-fixtures.ts";
 import { pushedGroup, samples } from "./kept-fields-samples.ts";
 import {

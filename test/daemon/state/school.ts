@@ -1,6 +1,5 @@
 // A small school for tests: a printer, a queue, prices, and the user Amélie with five euros.
-import { defined } from "../../../daemon/domain/defined.ts";
-import { type DocumentFacts, packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
+import { defined } from "#domain/defined.ts";
 import type {
   CommandId,
   JobId,
@@ -10,11 +9,12 @@ import type {
   SourceName,
   TillName,
   UserId,
-} from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength, Job } from "../../../daemon/domain/jobs/job.ts";
-import { type Money, money } from "../../../daemon/domain/money/money.ts";
-import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { QueueMode } from "../../../daemon/domain/printers/printing.ts";
+} from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { type DocumentFacts, packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { IdentityStrength, Job } from "#domain/jobs/job.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
 import { box, World } from "./world.ts";
 
 export const operator = { kind: "operator", name: "cli" } as const;

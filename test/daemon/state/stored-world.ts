@@ -1,13 +1,13 @@
 // Runs commands on a `World` as a box does: through JSON, and within the limits of the store.
 import assert from "node:assert/strict";
-import type { MailOrder } from "../../../daemon/domain/reports/mail-queue.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { type DecisionOnKeys, decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import { keys, type Meta } from "../../../daemon/state/keys.ts";
-import type { StateReader } from "../../../daemon/state/reader.ts";
-import { createRecordReader } from "../../../daemon/state/records.ts";
-import { startRehearsal } from "../../../daemon/state/rehearsal.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { MailOrder } from "#domain/reports/mail-queue.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { type DecisionOnKeys, decideOnKeys } from "#state/decide/on-keys.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { createRecordReader } from "#state/storage/records.ts";
+import { startRehearsal } from "#state/storage/rehearsal.ts";
 import { box, type World } from "./world.ts";
 
 function readText(world: World, key: string): { value: string; revision: number } | undefined {

@@ -1,19 +1,19 @@
 // An in-memory state that replaces the store and the command executor. Used by the simulator, and by tests of
 // `decide`, the function that decides the outcome of each command.
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { listAccountsLabeled } from "../../../daemon/state/account-labels.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { decide } from "../../../daemon/state/decide/index.ts";
-import { findViolations } from "../../../daemon/state/invariants.ts";
-import type { Key, Prefix, RecordOf, Records } from "../../../daemon/state/keys.ts";
-import { Ownership } from "../../../daemon/state/ownership.ts";
-import type { StateReader } from "../../../daemon/state/reader.ts";
-import { type EarlierRows, type Stamp, View } from "../../../daemon/state/transaction-view.ts";
-import { partial } from "../../fakes/partial.ts";
-import { People } from "../../../daemon/state/people.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Ownership } from "#state/access/ownership.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { decide } from "#state/decide/index.ts";
+import { findViolations } from "#state/invariants.ts";
+import { listAccountsLabeled } from "#state/money/account-labels.ts";
+import { People } from "#state/people/people.ts";
+import type { Key, Prefix, RecordOf, Records } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { type EarlierRows, type Stamp, View } from "#state/storage/transaction-view.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 export const box = "box-1" as BoxId;
 

@@ -1,11 +1,11 @@
 // Tests that a terminal asks for the activity to charge before it enables its copier.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { formatKeysLine } from "../../../daemon/terminals/keys-line.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { money } from "#domain/money/money.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import { readingMs } from "#terminals/states-and-timeouts.ts";
+import { formatKeysLine } from "#terminals/text/keys-line.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
 import { buildJob, people } from "./sample-users.ts";
 import { press, TerminalSimulation } from "./terminal-simulation.ts";
 

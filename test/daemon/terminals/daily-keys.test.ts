@@ -2,19 +2,19 @@
 // On an unexpected screen, such a sequence must print either what it usually prints, or nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
-import type { Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Person, PricedOffer } from "#terminals/job-selection.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
 import {
   inactivityMs,
   messageReadMs,
   readingMs,
   type StateName,
   type TerminalKey,
-} from "../../../daemon/terminals/states-and-timeouts.ts";
+} from "#terminals/states-and-timeouts.ts";
 import { buildJob, messageOf, people, priceOf } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

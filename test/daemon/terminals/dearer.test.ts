@@ -2,13 +2,13 @@
 // accepts the price.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

@@ -1,11 +1,11 @@
 // Tests what a terminal shows to a user who owes money.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { affordableRows, missingCreditFor } from "../../../daemon/terminals/job-selection.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
+import { money } from "#domain/money/money.ts";
+import { affordableRows, missingCreditFor } from "#terminals/job-selection.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
 import { buildJob, people, priceOf } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

@@ -1,15 +1,16 @@
 // Samples of every terminal screen with the longest texts, for tests of the code that renders screens.
-import { layouts } from "../../../daemon/domain/jobs/document.ts";
-import { finishings } from "../../../daemon/domain/jobs/finishings.ts";
-import type { JobId, PrinterName, QueueName, TerminalName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
-import { noticeEvents } from "../../../daemon/domain/reports/user-notification.ts";
-import type { EndedView, Header, RowView, Screen } from "../../../daemon/terminals/screen.ts";
-import type { Problem } from "../../../daemon/terminals/states-and-timeouts.ts";
-import { en } from "../../../daemon/words/en.ts";
-import { faults } from "../../../daemon/words/faults.ts";
-import { refusals } from "../../../daemon/words/refusals.ts";
+
+import type { JobId, PrinterName, QueueName, TerminalName } from "#domain/ids.ts";
+import { layouts } from "#domain/jobs/document.ts";
+import { finishings } from "#domain/jobs/options/finishings.ts";
+import { money } from "#domain/money/money.ts";
+import { type RefusalCode, refuse } from "#domain/refusal.ts";
+import { noticeEvents } from "#domain/reports/user-notification.ts";
+import type { EndedView, Header, RowView, Screen } from "#terminals/screen.ts";
+import type { Problem } from "#terminals/states-and-timeouts.ts";
+import { en } from "#words/en.ts";
+import { faults } from "#words/problems/faults.ts";
+import { refusals } from "#words/problems/refusals.ts";
 
 export const problems: readonly Problem[] = [
   ...(Object.keys(refusals) as RefusalCode[]).flatMap((code) => [

@@ -2,9 +2,9 @@
 // press may come from another user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import type { UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
 test("after a long jam, a terminal ignores job selection keys and signs the user out as soon as printing resumes", () => {

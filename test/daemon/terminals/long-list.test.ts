@@ -1,13 +1,13 @@
 // A long list of jobs is priced in turns. Keys that are pressed meanwhile wait for the prices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { createTerminal } from "../../../daemon/terminals/terminal.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { createTerminal } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { ManualClock } from "../../fakes/clock.ts";
 import { terminalName } from "./service-entries.ts";
 
 async function signInWithLongList() {

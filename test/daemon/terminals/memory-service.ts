@@ -1,16 +1,7 @@
 // An in-memory terminal service with the domain's real prices and accounts, and printers that the test
 // controls. It has no store, spool or network.
 import assert from "node:assert/strict";
-import {
-  type Account,
-  openAccount,
-  postAmount,
-  reserve,
-  spendableCredit,
-  unreserve,
-} from "../../../daemon/domain/money/account.ts";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { PackedFacts, Ticket } from "../../../daemon/domain/jobs/document.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type JobId,
   type PriceName,
@@ -18,36 +9,41 @@ import {
   type QueueName,
   type UserId,
   userAccount,
-} from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import { type Money, money } from "../../../daemon/domain/money/money.ts";
+} from "#domain/ids.ts";
 import {
   type PriceProfile,
   type Quote,
   quoteDocument,
   quoteFirstImpressions,
-} from "../../../daemon/domain/jobs/price.ts";
-import { listMissingOptions } from "../../../daemon/domain/jobs/print-options.ts";
+} from "#domain/jobs/charges/price.ts";
+import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { listMissingOptions } from "#domain/jobs/options/print-options.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import {
-  type Capabilities,
-  listOfferedFinishings,
-} from "../../../daemon/domain/printers/printer-capabilities.ts";
-import { isRefusal, type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { listOmittedOptions } from "../../../daemon/domain/jobs/ticket-adaptation.ts";
-import type { User } from "../../../daemon/domain/people/user.ts";
-import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
-import type { Offer } from "../../../daemon/domain/limits/offer.ts";
-import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
-import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
-import type { SettlementAnswer } from "../../../daemon/state/decide/jobs/settle.ts";
-import type { CreditView } from "../../../daemon/state/queries/money/credit.ts";
-import type { OtherPrinter, PrinterOutlook } from "../../../daemon/terminals/job-selection.ts";
-import type { ActivityOwner } from "../../../daemon/terminals/activity-search.ts";
-import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
+  type Account,
+  openAccount,
+  postAmount,
+  reserve,
+  spendableCredit,
+  unreserve,
+} from "#domain/money/account.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Capabilities, listOfferedFinishings } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { ReleaseRequest } from "#printing/jobs/release.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import type { CreditView } from "#state/queries/money/credit.ts";
+import type { ActivityOwner } from "#terminals/activity-search.ts";
+import type { OtherPrinter, PriceAnswer, PriceQuery, PrinterOutlook } from "#terminals/job-selection.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./service-entries.ts";
-import type { PriceAnswer, PriceQuery } from "../../../daemon/terminals/job-selection.ts";
-import { type LongWork, mapInSteps } from "../../../daemon/domain/long-work.ts";
 
 export class MemoryService implements TerminalService {
   readonly users = new Map<UserId, User>();
@@ -58,7 +54,7 @@ export class MemoryService implements TerminalService {
   readonly asked: ReleaseRequest[] = [];
   readonly printing: PrintingNow[] = [];
   readonly messagesByUser = new Map<UserId, readonly Message[]>();
-  readonly wrongTries: string[] = [];
+  readonly failedAttempts: string[] = [];
   /** Refusals to return for the next releases, oldest first. */
   readonly refuseNext: Refusal[] = [];
   /** Error that the next call throws. */
@@ -426,7 +422,7 @@ export class MemoryService implements TerminalService {
     if (this.lockedUntil !== undefined) return refuse("locked", { until: this.lockedUntil });
     const user = id === undefined ? undefined : this.users.get(id);
     if (user) return user;
-    this.wrongTries.push(how);
+    this.failedAttempts.push(how);
     return refuse("sign-in-failed");
   }
 

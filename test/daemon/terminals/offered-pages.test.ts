@@ -2,19 +2,19 @@
 // charges for more.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Offer } from "../../../daemon/domain/limits/offer.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { offerSentences } from "../../../daemon/words/offered-pages.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import { finishAtOnce, mapInSteps } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { offerSentences } from "#words/money/offered-pages.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
-import { finishAtOnce, mapInSteps } from "../../../daemon/domain/long-work.ts";
 
 const french = { language: "fr", currency: "EUR" } as const;
 const blackPages = (pages: number): Offer["use"] => ({ pages, sheets: pages, color: 0, amount: 500 * pages });

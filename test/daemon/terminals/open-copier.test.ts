@@ -1,15 +1,15 @@
 // Tests when a terminal opens its copier: somebody who came to print must never pay for the next person's copies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { ReleaseMode } from "../../../daemon/domain/people/user.ts";
-import type { CopierSessionTotals } from "../../../daemon/domain/printers/copier.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
-import { currentPage, drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { ReleaseMode } from "#domain/people/user.ts";
+import type { CopierSessionTotals } from "#domain/printers/copier.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { currentPage, drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

@@ -1,10 +1,10 @@
 // Tests choosing who pays at a terminal with a keypad, for a job and for copies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Payers } from "../../../daemon/terminals/payer-choice.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payers } from "#terminals/payer-choice.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
 import { buildJob, people } from "./sample-users.ts";
 import { press, TerminalSimulation } from "./terminal-simulation.ts";
 

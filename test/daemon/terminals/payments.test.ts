@@ -2,18 +2,18 @@
 // refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../daemon/domain/money/money.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { returnSentence } from "../../../daemon/words/photocopy-sentences.ts";
-import { say } from "../../../daemon/words/index.ts";
-import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { withWaysToPay } from "../../../daemon/terminals/walk-up-screen.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { withWaysToPay } from "#terminals/walk-up/walk-up-screen.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { say } from "#words/index.ts";
+import { returnSentence } from "#words/printing/photocopy-sentences.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

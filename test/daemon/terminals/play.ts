@@ -1,24 +1,25 @@
 // Replays a scripted terminal session (visits/*.txt): its inputs, and the resulting screens as text and as a
 // two-line display. `node test/daemon/terminals/play.ts FILE…` rewrites the screens in the files; review them
 // before committing.
-import { padColumns } from "../../../daemon/terminals/cell-text.ts";
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { PrinterName, QueueName } from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength } from "../../../daemon/domain/jobs/job.ts";
-import { parseMoney } from "../../../daemon/domain/money/money.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { defaultCapabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
-import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
-import type { ReleaseMode } from "../../../daemon/domain/people/user.ts";
-import { createTerminal, type TerminalHandle, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import type { Viewer } from "../../../daemon/terminals/viewer.ts";
-import type { Language } from "../../../daemon/words/index.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, QueueName } from "#domain/ids.ts";
+import type { IdentityStrength } from "#domain/jobs/job.ts";
+import { parseMoney } from "#domain/money/money.ts";
+import type { ReleaseMode } from "#domain/people/user.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { type RefusalCode, refuse } from "#domain/refusal.ts";
+import { createTerminal, type TerminalHandle, toTerminalKey } from "#terminals/terminal.ts";
+import { padColumns } from "#terminals/text/cell-text.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import type { Viewer } from "#terminals/viewer.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import type { Language } from "#words/index.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

@@ -2,13 +2,13 @@
 // claim no more than is known.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { EndedView, Screen } from "../../../daemon/terminals/screen.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import type { Viewer } from "../../../daemon/terminals/viewer.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { EndedView, Screen } from "#terminals/screen.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import type { Viewer } from "#terminals/viewer.ts";
 
 const reader: Viewer = { language: "en", currency: "EUR" };
 const printer = "hall" as PrinterName;

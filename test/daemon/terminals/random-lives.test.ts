@@ -2,7 +2,7 @@
 // answers late, wrongly or not at all. A failure prints the seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { QueueName } from "../../../daemon/domain/ids.ts";
+import type { QueueName } from "#domain/ids.ts";
 import {
   countdownMs,
   type Effect,
@@ -12,8 +12,8 @@ import {
   sameCardMs,
   stopGiveUpMs,
   type TerminalKey,
-} from "../../../daemon/terminals/states-and-timeouts.ts";
-import { fc } from "../../runner/properties.ts";
+} from "#terminals/states-and-timeouts.ts";
+import { fc } from "#test/runner/properties.ts";
 import { people, persons } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

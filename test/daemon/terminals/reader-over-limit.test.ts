@@ -1,11 +1,11 @@
 // Tests a terminal whose reader is over its limit of wrong tries.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName } from "../../../daemon/domain/ids.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { passwordEntryMs } from "../../../daemon/terminals/states-and-timeouts.ts";
-import { createTerminal } from "../../../daemon/terminals/terminal.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { passwordEntryMs } from "#terminals/states-and-timeouts.ts";
+import { createTerminal } from "#terminals/terminal.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 
 function setUp() {

@@ -1,7 +1,7 @@
 // Tests the text that a terminal shows for a stopped printer's reasons.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reasonsText } from "../../../daemon/terminals/viewer.ts";
+import { reasonsText } from "#terminals/viewer.ts";
 
 const reader = { language: "en", currency: "EUR" } as Parameters<typeof reasonsText>[0];
 

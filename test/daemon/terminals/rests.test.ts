@@ -1,12 +1,12 @@
 // Tests what a terminal does with the rest of a stopped print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import type { RestOrigin } from "../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { newUserSession, offerOf, type Row } from "../../../daemon/terminals/job-selection.ts";
-import { listAutomaticRows } from "../../../daemon/terminals/printing-transitions.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { RestOrigin } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { newUserSession, offerOf, type Row } from "#terminals/job-selection.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import { listAutomaticRows } from "#terminals/transitions/printing-transitions.ts";
 import { amelie, buildDocumentFacts, hall, jobOf } from "../state/school.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 

@@ -3,14 +3,14 @@
 // among thousands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

@@ -1,11 +1,12 @@
 // Sample users, jobs and messages for the randomised terminal tests.
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength, Job } from "../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Quote } from "../../../daemon/domain/jobs/price.ts";
-import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
-import type { Person } from "../../../daemon/terminals/job-selection.ts";
+
+import type { BoxId, JobId, QueueName, UserId } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { IdentityStrength, Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Person } from "#terminals/job-selection.ts";
 
 export const people: Readonly<Record<string, Person>> = {
   "card-amelie": {

@@ -2,14 +2,14 @@
 // explicitly.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import type { ReleaseMode } from "../../../daemon/domain/people/user.ts";
-import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import type { Language } from "../../../daemon/words/index.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { ReleaseMode } from "#domain/people/user.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import type { Language } from "#words/index.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

@@ -1,13 +1,13 @@
 // Types and builders for the users, printers and jobs of the in-memory terminal service.
-import { defined } from "../../../daemon/domain/defined.ts";
-import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, QueueName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength, Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Money } from "../../../daemon/domain/money/money.ts";
-import type { Quote } from "../../../daemon/domain/jobs/price.ts";
-import type { ReleaseMode } from "../../../daemon/domain/people/user.ts";
-import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
-import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, QueueName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { IdentityStrength, Job } from "#domain/jobs/job.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { ReleaseMode } from "#domain/people/user.ts";
+import type { ReleaseRequest } from "#printing/jobs/release.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 
 export const terminalName = (name: string): TerminalName => name as TerminalName;
 

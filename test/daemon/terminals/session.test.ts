@@ -1,13 +1,13 @@
 // Tests edge cases of a terminal session, one short scenario each.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { QueueName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { Person } from "../../../daemon/terminals/job-selection.ts";
-import { identifyMs } from "../../../daemon/terminals/sign-in-transitions.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { countdownMs, inactivityMs, sameCardMs } from "../../../daemon/terminals/states-and-timeouts.ts";
+import type { QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Person } from "#terminals/job-selection.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
+import { countdownMs, inactivityMs, sameCardMs } from "#terminals/states-and-timeouts.ts";
+import { identifyMs } from "#terminals/transitions/sign-in-transitions.ts";
 import { buildJob, people, priceOf } from "./sample-users.ts";
 import { press, startSessionWithCard, TerminalSimulation } from "./terminal-simulation.ts";
 

@@ -1,13 +1,14 @@
 // Simulates one terminal and its users, and checks every session invariant after each step.
 import assert from "node:assert/strict";
-import type { JobId, PrinterName, TerminalName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Quote } from "../../../daemon/domain/jobs/price.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import type { OtherPrinter, Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
-import type { Screen } from "../../../daemon/terminals/screen.ts";
-import { newSession, stepSession } from "../../../daemon/terminals/session.ts";
-import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import type { JobId, PrinterName, TerminalName } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { ConfirmedJob } from "#terminals/confirmed-job.ts";
+import type { OtherPrinter, Person, PricedOffer } from "#terminals/job-selection.ts";
+import type { Screen } from "#terminals/screen.ts";
+import { newSession, stepSession } from "#terminals/session.ts";
+import { buildScreen } from "#terminals/session-screen.ts";
 import {
   countdownMs,
   type Effect,
@@ -19,10 +20,9 @@ import {
   type State,
   type TerminalKey,
   type TerminalSession,
-} from "../../../daemon/terminals/states-and-timeouts.ts";
-import type { ConfirmedJob } from "../../../daemon/terminals/confirmed-job.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
+} from "#terminals/states-and-timeouts.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
 import { buildJob, jobsOf, lockedJobIndex, messageOf, people, persons, priceOf } from "./sample-users.ts";
 
 const printers = ["mono", "couleur"] as PrinterName[];

@@ -2,20 +2,15 @@
 // missing, changes that happen at the same time, and the terminal's state after the terminal is closed.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
-import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { parseMoney } from "../../../daemon/domain/money/money.ts";
-import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import { inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";
-import {
-  createTerminal,
-  pageMs,
-  type TerminalHandle,
-  toTerminalKey,
-} from "../../../daemon/terminals/terminal.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { parseMoney } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import { Fault } from "#runtime/faults.ts";
+import { inactivityMs } from "#terminals/states-and-timeouts.ts";
+import { createTerminal, pageMs, type TerminalHandle, toTerminalKey } from "#terminals/terminal.ts";
+import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
 

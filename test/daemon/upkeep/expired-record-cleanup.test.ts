@@ -6,9 +6,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
-import type { BoxAccounting } from "../../../daemon/accounting.ts";
-import { Keeper } from "../../../daemon/books/index.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import { Keeper } from "#books/index.ts";
+import { attemptsPerReader } from "#domain/access/sign-in-lockout.ts";
+import { openAllowance } from "#domain/boxes/offline-allowance.ts";
 import {
   type AccountId,
   type BoxId,
@@ -18,20 +19,19 @@ import {
   type PrinterName,
   type QueueName,
   userAccount,
-} from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { openAllowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { triesPerReader } from "../../../daemon/domain/access/sign-in-lockout.ts";
-import { keys, type Records } from "../../../daemon/state/keys.ts";
-import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
-import { findStateContradictions } from "../../../daemon/upkeep/maintenance.ts";
-import { Releases } from "../../../daemon/printing/jobs/release.ts";
-import type { Log } from "../../../daemon/runtime/log.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { partial } from "../../fakes/partial.ts";
+} from "#domain/ids.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Releases } from "#printing/jobs/release.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Command } from "#state/commands.ts";
+import { keys, type Records } from "#state/storage/keys.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
+import { findStateContradictions } from "#upkeep/maintenance.ts";
 import { ann, type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
 import { readEachTurn } from "../runtime/turns-fixture.ts";
 
@@ -198,7 +198,7 @@ test("failed sign-in attempts are kept for two days, so moving the clock by one 
   await place.accounting.execute({
     name: "count-wrong-try",
     by,
-    subjects: [{ subject, limit: triesPerReader }],
+    subjects: [{ subject, limit: attemptsPerReader }],
   });
   assert.equal((await trimAt(place, start + 25 * hour)).locks, 0);
   assert.equal(place.accounting.query({ name: "lock", subject })?.tries.length, 1);

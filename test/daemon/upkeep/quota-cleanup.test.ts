@@ -1,10 +1,10 @@
 // Tests which quota accounts and allowances the store keeps, at a box of a cluster.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { StateStore } from "../../../cluster/index.ts";
-import { type AccountingDeps, BoxAccounting } from "../../../daemon/accounting.ts";
-import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
-import { partial } from "../../fakes/partial.ts";
+import { type AccountingDeps, BoxAccounting } from "#accounting.ts";
+import type { StateStore } from "#cluster/index.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 
 const now = Date.UTC(2030, 2, 1);
 const september = "quota.user.ann.pages.2029-09-01";

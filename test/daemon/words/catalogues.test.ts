@@ -2,10 +2,10 @@
 // untranslated text.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { en, type Key } from "../../../daemon/words/en.ts";
-import { fr } from "../../../daemon/words/fr.ts";
-import { fill, languageOf, say } from "../../../daemon/words/say.ts";
-import type { Text } from "../../../daemon/words/shape.ts";
+import { en, type Key } from "#words/en.ts";
+import { fr } from "#words/fr.ts";
+import { fill, languageOf, say } from "#words/say.ts";
+import type { Text } from "#words/shape.ts";
 import { namePlaceholders } from "./language-check.ts";
 
 const keys = Object.keys(en) as Key[];

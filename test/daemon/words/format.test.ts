@@ -1,7 +1,8 @@
 // Tests formatting money, dates and counts for the reader's locale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money, parseMoney, showMoney } from "../../../daemon/domain/money/money.ts";
+import { money, parseMoney, showMoney } from "#domain/money/money.ts";
+import { fc } from "#test/runner/properties.ts";
 import {
   formatAmount,
   formatCount,
@@ -13,9 +14,8 @@ import {
   formatWhen,
   readAmount,
   roundToCoin,
-} from "../../../daemon/words/format.ts";
-import { formatRecent } from "../../../daemon/words/recent.ts";
-import { fc } from "../../runner/properties.ts";
+} from "#words/format.ts";
+import { formatRecent } from "#words/recent.ts";
 
 /** Replaces the no-break spaces that Intl uses with plain ones. */
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");

@@ -3,18 +3,18 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { actorOfKey } from "../../../daemon/domain/access/api-key.ts";
-import { programActorNames } from "../../../daemon/domain/access/role-permissions.ts";
-import { badInput, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { explainFinding } from "../../../daemon/features/diagnosis/explanation.ts";
-import { refusalProblem, refuseFields } from "../../../daemon/http/error-responses.ts";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { catalogueOf } from "../../../daemon/words/catalogues.ts";
-import { allLanguages } from "../../../daemon/words/index.ts";
-import { describeStoredReason } from "../../../daemon/words/stored-reason.ts";
+import { actorOfKey } from "#domain/access/api-key.ts";
+import { programActorNames } from "#domain/access/role-permissions.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { explainFinding } from "#features/diagnosis/explanation.ts";
+import { refusalProblem, refuseFields } from "#http/error-responses.ts";
+import { nameActor } from "#words/actors.ts";
+import { catalogueOf } from "#words/catalogues.ts";
+import { settings as englishSettings } from "#words/en/settings.ts";
+import { settings as frenchSettings } from "#words/fr/settings.ts";
+import { allLanguages } from "#words/index.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
 import { findInternals, listWordings } from "./stray-words.ts";
-import { settings as frenchSettings } from "../../../daemon/words/fr/settings.ts";
-import { settings as englishSettings } from "../../../daemon/words/en/settings.ts";
 
 const technical = [
   // Only the command line, a program or the machine's own screen gets these.

@@ -1,6 +1,6 @@
 // Compares the file of a language with the English catalogue.
-import { catalogueOf } from "../../../daemon/words/catalogues.ts";
-import type { Catalogue } from "../../../daemon/words/shape.ts";
+import { catalogueOf } from "#words/catalogues.ts";
+import type { Catalogue } from "#words/shape.ts";
 
 type Text = Catalogue[string];
 

@@ -1,6 +1,6 @@
 // `npm run languages [TAG…]` lists the public texts that each language lacks, and its surplus or wrong ones.
-import { catalogueOf } from "../../../daemon/words/catalogues.ts";
-import { languageFileTags, readLanguageFile } from "../../../daemon/words/language-files.ts";
+import { catalogueOf } from "#words/catalogues.ts";
+import { languageFileTags, readLanguageFile } from "#words/language-files.ts";
 import { listMistakes } from "./language-check.ts";
 import { listPublicKeys } from "./public-keys.ts";
 

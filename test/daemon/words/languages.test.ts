@@ -1,16 +1,12 @@
 // Tests the languages that are one file each, and which language a reader gets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../daemon/domain/defined.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { formatAmount, formatDay, formatMoney } from "../../../daemon/words/format.ts";
-import { allLanguages, languages, say, sayAt } from "../../../daemon/words/index.ts";
-import { languageFileTags, readLanguageFile } from "../../../daemon/words/language-files.ts";
-import {
-  chooseLanguage,
-  chooseRequestLanguage,
-  type Place,
-} from "../../../daemon/words/offered-languages.ts";
+import { defined } from "#domain/defined.ts";
+import { money } from "#domain/money/money.ts";
+import { formatAmount, formatDay, formatMoney } from "#words/format.ts";
+import { allLanguages, languages, say, sayAt } from "#words/index.ts";
+import { languageFileTags, readLanguageFile } from "#words/language-files.ts";
+import { chooseLanguage, chooseRequestLanguage, type Place } from "#words/offered-languages.ts";
 import { listMistakes } from "./language-check.ts";
 
 const placeWith = (language: string, offered?: readonly string[]): Place => ({

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { placeKinds } from "../../../daemon/domain/boxes/place-kind.ts";
-import { catalogues, catalogueOf } from "../../../daemon/words/catalogues.ts";
-import { settings as englishSettings } from "../../../daemon/words/en/settings.ts";
-import { settings as frenchSettings } from "../../../daemon/words/fr/settings.ts";
-import { fill, isKey, languages, allLanguages } from "../../../daemon/words/index.ts";
-import { contract } from "../../../daemon/contract.ts";
-import { manualParts } from "../../../webui/help/chapters.ts";
+import { contract } from "#contract.ts";
+import { placeKinds } from "#domain/boxes/place-kind.ts";
+import { manualParts } from "#webui/help/chapters.ts";
+import { catalogueOf, catalogues } from "#words/catalogues.ts";
+import { settings as englishSettings } from "#words/en/settings.ts";
+import { settings as frenchSettings } from "#words/fr/settings.ts";
+import { allLanguages, fill, isKey, languages } from "#words/index.ts";
 import { findSchoolWords, listWordings } from "./stray-words.ts";
 
 /** These name the kinds themselves, or what another system sends: a school's export, a role, a class of CUPS. */

@@ -1,13 +1,13 @@
 // Tests that texts, dates and papers follow the place's region, and name no money where nothing is charged.
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { currencyByRegion, paperOfRegion } from "../../../daemon/domain/boxes/region.ts";
-import { writeSimplePdf } from "../../../daemon/printing/documents/plain-pdf.ts";
-import { Paper } from "../../../daemon/runtime/paper/paper.ts";
-import { catalogueOf } from "../../../daemon/words/catalogues.ts";
-import { formatDay, formatPrice, formatWhen } from "../../../daemon/words/format.ts";
-import { allLanguages, fill, isKey, say } from "../../../daemon/words/index.ts";
-import { setPlaceUsage } from "../../../daemon/words/place-usage.ts";
+import { currencyByRegion, paperOfRegion } from "#domain/boxes/region.ts";
+import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { Paper } from "#runtime/paper/paper.ts";
+import { catalogueOf } from "#words/catalogues.ts";
+import { formatDay, formatPrice, formatWhen } from "#words/format.ts";
+import { allLanguages, fill, isKey, say } from "#words/index.ts";
+import { setPlaceUsage } from "#words/place-usage.ts";
 import { britishSpelling } from "./british-spelling.ts";
 
 afterEach(() => setPlaceUsage());

@@ -1,8 +1,8 @@
 // Finds the keys of the texts that the public reads: at a terminal, on the visitor's pages and in the portal.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { en } from "../../../daemon/words/en.ts";
-import { findCatalogueKeys, readAppSources } from "../../../webui/catalogue-parts.ts";
+import { findCatalogueKeys, readAppSources } from "#webui/catalogue-parts.ts";
+import { en } from "#words/en.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -14,7 +14,7 @@ const daemonSources = [
   "daemon/features/credit/credit-breakdown-view.ts",
   "daemon/features/jobs/{color-elsewhere,mail-answer}.ts",
   "daemon/features/people/{registration,visits,slips/slips-pdf,slips/namesakes}.ts",
-  "daemon/features/scans/scan-deliveries.ts",
+  "daemon/features/scans/destinations/scan-deliveries.ts",
   "daemon/features/tills/*receipt*.ts",
   "daemon/features/vouchers/vouchers-pdf.ts",
 ];

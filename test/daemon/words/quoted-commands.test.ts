@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { catalogues } from "../../../daemon/words/catalogues.ts";
-import type { Key } from "../../../daemon/words/en.ts";
-import { languages, say } from "../../../daemon/words/index.ts";
-import { fill } from "../../../daemon/words/say.ts";
-import { helpPage } from "../../../webui/help/reference/commands.ts";
+import { helpPage } from "#webui/help/reference/commands.ts";
+import { catalogues } from "#words/catalogues.ts";
+import type { Key } from "#words/en.ts";
+import { languages, say } from "#words/index.ts";
+import { fill } from "#words/say.ts";
 
 /** A command runs to the end of its line, or to the punctuation after it. */
 const findCommands = (text: string): readonly string[] =>

@@ -1,6 +1,6 @@
 // Finds what a reader should not meet in a text: the product's internals, and a school's words at another place.
-import type { PlaceKind } from "../../../daemon/domain/boxes/place-kind.ts";
-import { settings } from "../../../daemon/words/en/settings.ts";
+import type { PlaceKind } from "#domain/boxes/place-kind.ts";
+import { settings } from "#words/en/settings.ts";
 
 /** Matches any of the words, which spaces separate, unless it is a part of a longer word. */
 const anyOf = (words: string, flags = "giu"): RegExp =>

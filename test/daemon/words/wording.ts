@@ -1,8 +1,8 @@
 // The words of a language, as pages hand them to the functions that build sentences.
-import { money } from "../../../daemon/domain/money/money.ts";
-import { formatMoney } from "../../../daemon/words/format.ts";
-import { type Language, say } from "../../../daemon/words/index.ts";
-import type { Wording } from "../../../daemon/words/print-terms.ts";
+import { money } from "#domain/money/money.ts";
+import { formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import type { Wording } from "#words/printing/print-terms.ts";
 
 export const createWording = (language: Language): Wording => ({
   language,

@@ -1,10 +1,10 @@
 // Tests that a number pad reports each key as it is pressed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodePadKeys } from "../../../devices/keypads/number-pad/codec.ts";
-import { nothingDown } from "../../../devices/transport/keyboard-report.ts";
-import { keyboards, report, toKeyReports } from "../../fakes/keyboard.ts";
-import { fc } from "../../runner/properties.ts";
+import { decodePadKeys } from "#devices/keypads/number-pad/codec.ts";
+import { nothingDown } from "#devices/transport/keyboard-report.ts";
+import { keyboards, report, toKeyReports } from "#test/fakes/devices/keyboard.ts";
+import { fc } from "#test/runner/properties.ts";
 
 function keys(reports: readonly Uint8Array[]): string[] {
   let down = nothingDown;

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type DispenserControls, planDevices, startDevices } from "../../../devices/index.ts";
-import { until } from "../../cluster/until.ts";
-import { startDispenser } from "../../fakes/card-dispenser.ts";
+import { type DispenserControls, planDevices, startDevices } from "#devices/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/cluster/until.ts";
+import { startDispenser } from "#test/fakes/devices/card-dispenser.ts";
 
 test("a card dispenser's counter rises by one when it issues a card, and not when it is empty", async (t) => {
   const played = await startDispenser(["CARD-1"]);

@@ -10,7 +10,7 @@ import {
   type MoneyEvent,
   parseEventReply,
   parseMoneyName,
-} from "../../../devices/payments/cctalk/codec.ts";
+} from "#devices/payments/cctalk/codec.ts";
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex.replaceAll(" ", ""), "hex"));
 const text = (value: string): Uint8Array => Uint8Array.from(Buffer.from(value));

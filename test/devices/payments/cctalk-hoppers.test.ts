@@ -2,7 +2,7 @@
 // hopper requires in a payout command, its PIN, its coin type, and the conditions that block a payout.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type HopperProfile, hoppers } from "../../fakes/cctalk/hoppers.ts";
+import { type HopperProfile, hoppers } from "#test/fakes/cctalk/hoppers.ts";
 import { CoinDesk } from "./coin-desk.ts";
 
 const sch2 = hoppers["Money Controls SCH2-NOENCRYPT"];

@@ -2,7 +2,7 @@
 // losses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type AcceptorProfile, acceptors } from "../../fakes/cctalk/acceptors.ts";
+import { type AcceptorProfile, acceptors } from "#test/fakes/cctalk/acceptors.ts";
 import { CoinDesk } from "./coin-desk.ts";
 
 const sr5 = acceptors["Money Controls SR5"];

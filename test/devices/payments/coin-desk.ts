@@ -1,10 +1,10 @@
 // Fixture: the ccTalk driver with simulated devices, a manual clock, and storage that survives the driver's
 // restarts.
-import type { CashControls, CashPosition, CashTaken } from "../../../devices/cash.ts";
-import type { DeviceFault } from "../../../devices/faults.ts";
-import { cctalkOptions, openCctalk } from "../../../devices/payments/cctalk/driver.ts";
-import { CashMachine, type Models } from "../../fakes/cash-machine.ts";
-import { ManualClock } from "../../fakes/clock.ts";
+import type { CashControls, CashPosition, CashTaken } from "#devices/cash.ts";
+import type { DeviceFault } from "#devices/faults.ts";
+import { cctalkOptions, openCctalk } from "#devices/payments/cctalk/driver.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { CashMachine, type Models } from "#test/fakes/devices/cash-machine.ts";
 import { flushPromises } from "../device-fixture.ts";
 
 export class CoinDesk {

@@ -8,9 +8,9 @@ import {
   type Layout,
   maxTypedCharacters,
   nothingTyped,
-} from "../../../devices/readers/keyboard-wedge/codec.ts";
-import { keyboards, report, rolloverReport, toKeyReports } from "../../fakes/keyboard.ts";
-import { fc } from "../../runner/properties.ts";
+} from "#devices/readers/keyboard-wedge/codec.ts";
+import { keyboards, report, rolloverReport, toKeyReports } from "#test/fakes/devices/keyboard.ts";
+import { fc } from "#test/runner/properties.ts";
 
 /** Returns the texts decoded from the reports; an unfinished one is prefixed with "|". */
 function texts(reports: readonly Uint8Array[], layout: Layout = "us"): (string | undefined)[] {

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type DeviceCondition, planDevices, startDevices } from "../../../devices/index.ts";
-import { until } from "../../cluster/until.ts";
+import { type DeviceCondition, planDevices, startDevices } from "#devices/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/cluster/until.ts";
 
 /** Starts a fake network reader that listens and writes one line per card. */
 async function startReader(t: TestContext) {

@@ -1,8 +1,8 @@
 // Tests rf IDEAS readers, which have the same USB ids in keyboard mode and in polled mode.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findCardForms } from "../../../devices/index.ts";
-import { h10301, PcProx } from "../../fakes/pcprox.ts";
+import { findCardForms } from "#devices/index.ts";
+import { h10301, PcProx } from "#test/fakes/devices/pcprox.ts";
 import { hidSettings, watchDevices } from "../device-fixture.ts";
 
 const path = "/dev/hidraw0";

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import type { DeviceSettings } from "../../../devices/index.ts";
-import { decodeProximityAtr, decodeUid } from "../../../devices/readers/pcsc/codec.ts";
-import { createPcsc, type Pcsc } from "../../../devices/transport/pcsc/pcsc.ts";
-import { joinReaders, type Slot, type UsbReader } from "../../../devices/transport/pcsc/readers.ts";
-import { createScratchTree } from "../../architecture/scratch.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { cards, type VirtualCard } from "../../fakes/pcscd.ts";
+import type { DeviceSettings } from "#devices/index.ts";
+import { decodeProximityAtr, decodeUid } from "#devices/readers/pcsc/codec.ts";
+import { createPcsc, type Pcsc } from "#devices/transport/pcsc/pcsc.ts";
+import { joinReaders, type Slot, type UsbReader } from "#devices/transport/pcsc/readers.ts";
+import { createScratchTree } from "#test/architecture/scratch.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { cards, type VirtualCard } from "#test/fakes/devices/pcscd.ts";
 import { watchDevices } from "../device-fixture.ts";
 
 test("a card's UID is used as its number, but a random, all-zero or empty UID is rejected with the reason", () => {

@@ -5,13 +5,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type DeviceCondition, planDevices, startDevices } from "../../../devices/index.ts";
-import { createFastClock } from "../../fakes/clock.ts";
-import { plugInSerialReader } from "../../fakes/serial-line.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
-import { leaveForRest } from "../../runner/quick.ts";
-import { needs, toolPath } from "../../setup/tools.ts";
+import { type DeviceCondition, planDevices, startDevices } from "#devices/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { plugInSerialReader } from "#test/fakes/devices/serial-line.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
 
 const skip = needs("socat");
 

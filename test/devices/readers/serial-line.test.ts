@@ -1,13 +1,8 @@
 // Tests decoding the lines of serial card readers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  emptyLine,
-  maxLineCharacters,
-  silenceMs,
-  splitReaderLines,
-} from "../../../devices/transport/text-lines.ts";
-import { fc } from "../../runner/properties.ts";
+import { emptyLine, maxLineCharacters, silenceMs, splitReaderLines } from "#devices/transport/text-lines.ts";
+import { fc } from "#test/runner/properties.ts";
 
 /** Decodes a series of arrivals, each either text or [ms to wait, text]. */
 function lines(...arrivals: readonly (string | readonly [number, string])[]): (string | undefined)[] {

@@ -1,8 +1,8 @@
 // Tests ELATEC's TWN4, which has the same USB ids whether it writes lines or must be polled.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findCardForms } from "../../../devices/index.ts";
-import { Twn4, type Twn4Tag, twn4OnUsb } from "../../fakes/twn4.ts";
+import { findCardForms } from "#devices/index.ts";
+import { Twn4, type Twn4Tag, twn4OnUsb } from "#test/fakes/devices/twn4.ts";
 import { watchDevices } from "../device-fixture.ts";
 
 const mifare = (id: string): Twn4Tag => ({ type: 0x80, bits: 4 * id.length, id });

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Device } from "node-hid";
-import { DeviceFault } from "../../../devices/faults.ts";
-import { loadHid } from "../../../devices/transport/hid.ts";
+import { DeviceFault } from "#devices/faults.ts";
+import { loadHid } from "#devices/transport/hid.ts";
 
 type Library = Awaited<ReturnType<NonNullable<Parameters<typeof loadHid>[0]>>>;
 

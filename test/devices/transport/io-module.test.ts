@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
-import { openIoModule } from "../../../devices/transport/io-module.ts";
+import { openIoModule } from "#devices/transport/io-module.ts";
 
 async function startFaultyModule(t: TestContext, answer: (socket: Socket, question: Buffer) => void) {
   const server = createServer(

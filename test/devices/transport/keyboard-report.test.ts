@@ -1,8 +1,8 @@
 // Tests that each key press in a keyboard's reports is detected once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findKeyPresses, nothingDown } from "../../../devices/transport/keyboard-report.ts";
-import { report, rolloverReport } from "../../fakes/keyboard.ts";
+import { findKeyPresses, nothingDown } from "#devices/transport/keyboard-report.ts";
+import { report, rolloverReport } from "#test/fakes/devices/keyboard.ts";
 
 function usages(...reports: readonly Uint8Array[]): number[] {
   let down = nothingDown;

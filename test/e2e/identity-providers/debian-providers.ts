@@ -6,9 +6,9 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { promisify } from "node:util";
-import { freePort } from "../../fakes/free-port.ts";
-import { needsPackages } from "../../setup/debian.ts";
-import { newDirectory, removeDirectory, until } from "../box-process.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { needsPackages } from "#test/setup/debian.ts";
+import { newDirectory, removeDirectory, until } from "../support/box-process.ts";
 
 export const run = promisify(execFile);
 

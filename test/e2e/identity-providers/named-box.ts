@@ -1,8 +1,8 @@
 // A real box under the name localhost, with what tests of sign-in services ask of it.
 import type { TestContext } from "node:test";
-import { password } from "../../daemon/http/api-fixture.ts";
-import { type BoxProcessOptions, removeDirectory, startBoxProcess } from "../box-process.ts";
-import { addAdministrator } from "../console.ts";
+import { password } from "#test/daemon/http/api-fixture.ts";
+import { type BoxProcessOptions, removeDirectory, startBoxProcess } from "../support/box-process.ts";
+import { addAdministrator } from "../support/browser/console.ts";
 import { FormBrowser } from "./form-browser.ts";
 
 export const namedConfig = "version: 1\nnames: [localhost]\n";

@@ -7,12 +7,12 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import type { JobRow } from "../../../daemon/domain/money/ledger.ts";
-import { registerEmulator } from "../../../image/emulation.ts";
-import { generateFixtures } from "../../fixtures/make.ts";
-import { needs, toolPath } from "../../setup/tools.ts";
-import { newDirectory, removeDirectory } from "../box-process.ts";
-import { writePackage } from "../server-copy.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { registerEmulator } from "#image/emulation.ts";
+import { generateFixtures } from "#test/fixtures/make.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
+import { newDirectory, removeDirectory } from "../support/box-process.ts";
+import { writePackage } from "../support/server-copy.ts";
 
 const run = promisify(execFile);
 const libraries = "/usr/aarch64-linux-gnu";

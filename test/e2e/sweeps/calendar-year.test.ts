@@ -2,14 +2,14 @@
 // box, whose clock is moved and whose machine is in another time zone.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { hourMs } from "../../../daemon/domain/time-units.ts";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { beginningOf } from "../../../daemon/runtime/days.ts";
-import { needs } from "../../setup/tools.ts";
-import { hallConfig, printJob, until } from "../box-process.ts";
-import { startHallInOwnProcess, waitForPricedJobs } from "../hall.ts";
-import { createJumpingClock } from "../jumping-clock.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { beginningOf } from "#runtime/days.ts";
+import { needs } from "#test/setup/tools.ts";
+import { hallConfig, printJob, until } from "../support/box-process.ts";
+import { startHallInOwnProcess, waitForPricedJobs } from "../support/hall.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
 
 const options = { skip: needs("faketime"), timeout: 600_000 };
 /** The clock moves only forward. Neither this year nor the next has a 29 February. */

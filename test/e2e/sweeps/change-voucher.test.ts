@@ -2,18 +2,18 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { startStripe, stripeKey } from "../../../daemon/demo/payments/stripe-server.ts";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { newMachine, plugInMachine } from "../../fakes/cash-machine.ts";
-import { startModule } from "../../fakes/io-module.ts";
-import { needs } from "../../setup/tools.ts";
-import { configWithCoins, newDirectory, until } from "../box-process.ts";
-import { browserTestMs, openBrowser, openWindow, sizes } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../hall.ts";
-import { openKioskScreen } from "../kiosk-screen.ts";
-import { addLockedCopier, waitUntil } from "../locked-copier.ts";
+import { startStripe, stripeKey } from "#demo/payments/stripe-server.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { newMachine, plugInMachine } from "#test/fakes/devices/cash-machine.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { needs } from "#test/setup/tools.ts";
+import { configWithCoins, newDirectory, until } from "../support/box-process.ts";
+import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
+import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
+import { addLockedCopier, waitUntil } from "../support/locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
   const data = await newDirectory();

@@ -2,12 +2,12 @@
 // for nothing that the role may not see.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { say } from "../../../daemon/words/index.ts";
-import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
-import { openSchool } from "../../manual/school.ts";
-import { needs } from "../../setup/tools.ts";
-import { openBrowser, openWindow, password, signInDirectly } from "../browser.ts";
-import { walkPages, watchRequests } from "../page-walk.ts";
+import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
+import { openSchool } from "#test/manual/school.ts";
+import { needs } from "#test/setup/tools.ts";
+import { say } from "#words/index.ts";
+import { openBrowser, openWindow, password, signInDirectly } from "../support/browser/browser.ts";
+import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
 
 const scope = { sites: ["north"] };
 const staff = {

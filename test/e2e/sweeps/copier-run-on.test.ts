@@ -1,15 +1,15 @@
 // Tests in a browser what visitors and operators are told of a copier that lets two sheets out after its lock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fill, type Key } from "../../../daemon/words/index.ts";
-import { startModule } from "../../fakes/io-module.ts";
-import { needs } from "../../setup/tools.ts";
-import { hallConfig } from "../box-process.ts";
-import { browserTestMs, sizes } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { startHall, waitForScreen } from "../hall.ts";
-import { openKioskScreen } from "../kiosk-screen.ts";
-import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { needs } from "#test/setup/tools.ts";
+import { fill, type Key } from "#words/index.ts";
+import { hallConfig } from "../support/box-process.ts";
+import { browserTestMs, sizes } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
+import { startHall, waitForScreen } from "../support/hall.ts";
+import { addLockedCopier, insertCoin, waitUntil } from "../support/locked-copier.ts";
 
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 

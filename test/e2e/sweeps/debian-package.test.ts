@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { generateFixtures } from "../../fixtures/make.ts";
-import { needsPackages } from "../../setup/debian.ts";
-import { needs } from "../../setup/tools.ts";
-import { newDirectory, removeDirectory } from "../box-process.ts";
-import { runOnCopy, writePackage } from "../server-copy.ts";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { generateFixtures } from "#test/fixtures/make.ts";
+import { needsPackages } from "#test/setup/debian.ts";
+import { needs } from "#test/setup/tools.ts";
+import { newDirectory, removeDirectory } from "../support/box-process.ts";
+import { runOnCopy, writePackage } from "../support/server-copy.ts";
 
 const documents = [
   "document-a4.pdf",

@@ -1,11 +1,11 @@
 // Tests certificates in a cluster that still has a box of the second release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
-import { etcdBinary } from "../../setup/etcd.ts";
-import { needs } from "../../setup/tools.ts";
-import { addPerson, removeDirectory, startBoxProcess } from "../box-process.ts";
-import { formCluster, startBoxes, until } from "../boxes.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
+import { etcdBinary } from "#test/setup/etcd.ts";
+import { needs } from "#test/setup/tools.ts";
+import { addPerson, removeDirectory, startBoxProcess } from "../support/box-process.ts";
+import { formCluster, startBoxes, until } from "../support/boxes.ts";
 import {
   assertBookedOnce,
   dayS,
@@ -15,8 +15,8 @@ import {
   stopBoxes,
   waitForFinding,
   waitUntilBack,
-} from "../drawer.ts";
-import { createJumpingClock } from "../jumping-clock.ts";
+} from "../support/browser/drawer.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
 
 test("a box still running version 2 can renew its certificate, but once that has expired must upgrade to rejoin", {
   skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),

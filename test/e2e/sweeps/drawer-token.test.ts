@@ -2,15 +2,15 @@
 // an administrator decides about the money that it took.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeJoinToken, joinCluster } from "../../../cluster/index.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { runQuoinInProcess } from "../../daemon/cli/quoin.ts";
-import { needs } from "../../setup/tools.ts";
-import type { TestBox } from "../box-process.ts";
-import { until } from "../boxes.ts";
-import { signInDirectly, sizes, type Window } from "../browser.ts";
-import { addAdministrator, openConsole, params } from "../console.ts";
+import { decodeJoinToken, joinCluster } from "#cluster/index.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { needs } from "#test/setup/tools.ts";
+import type { TestBox } from "../support/box-process.ts";
+import { until } from "../support/boxes.ts";
+import { signInDirectly, sizes, type Window } from "../support/browser/browser.ts";
+import { addAdministrator, openConsole, params } from "../support/browser/console.ts";
 import {
   assertBookedOnce,
   dayS,
@@ -21,7 +21,7 @@ import {
   stopBoxes,
   waitForFinding,
   waitUntilBack,
-} from "../drawer.ts";
+} from "../support/browser/drawer.ts";
 
 const options = { skip: needs("etcd", "faketime", "chromium-headless-shell"), timeout: 600_000 };
 

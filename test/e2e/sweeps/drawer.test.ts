@@ -4,15 +4,15 @@ import assert from "node:assert/strict";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
-import { type NodeIdentity, nodeDnsName } from "../../../cluster/certificate-authority.ts";
-import { EtcdCredentials } from "../../../cluster/etcd-credentials.ts";
-import { openEtcdStore } from "../../../cluster/etcd-store.ts";
-import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { freePort } from "../../fakes/free-port.ts";
-import { needs } from "../../setup/tools.ts";
-import type { TestBox } from "../box-process.ts";
-import { type Boxes, until } from "../boxes.ts";
+import { readIdentity } from "#boxes/keys/identity-files.ts";
+import { EtcdCredentials } from "#cluster/etcd/etcd-credentials.ts";
+import { openEtcdStore } from "#cluster/etcd/etcd-store.ts";
+import { type NodeIdentity, nodeDnsName } from "#cluster/peers/certificate-authority.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { needs } from "#test/setup/tools.ts";
+import type { TestBox } from "../support/box-process.ts";
+import { type Boxes, until } from "../support/boxes.ts";
 import {
   assertBookedOnce,
   dayS,
@@ -23,7 +23,7 @@ import {
   stopBoxes,
   waitForFinding,
   waitUntilBack,
-} from "../drawer.ts";
+} from "../support/browser/drawer.ts";
 
 const options = { skip: needs("etcd", "faketime"), timeout: 600_000 };
 

@@ -4,17 +4,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { languages } from "../../../daemon/words/index.ts";
-import { firstRunShots } from "../../manual/first-run-shots.ts";
-import { kioskShots } from "../../manual/kiosk-shots.ts";
-import type { Shot } from "../../manual/shot.ts";
-import { type TakenPicture, visitShots } from "../../manual/walk.ts";
-import { needs } from "../../setup/tools.ts";
-import { openBrowser, sizes } from "../browser.ts";
-import { ContactSheets } from "../contact-sheets.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { cutLabels, isAtRest, isSettled, linkedPages, smallTargets, widerThanWindow } from "../in-page.mjs";
-import { findForeignTexts } from "../one-language.ts";
+import {
+  cutLabels,
+  isAtRest,
+  isSettled,
+  linkedPages,
+  smallTargets,
+  widerThanWindow,
+} from "#test/e2e/support/browser/in-page.mjs";
+import { firstRunShots } from "#test/manual/first-run-shots.ts";
+import { kioskShots } from "#test/manual/kiosk-shots.ts";
+import type { Shot } from "#test/manual/shot.ts";
+import { type TakenPicture, visitShots } from "#test/manual/walk.ts";
+import { needs } from "#test/setup/tools.ts";
+import { languages } from "#words/index.ts";
+import { openBrowser, sizes } from "../support/browser/browser.ts";
+import { ContactSheets } from "../support/browser/contact-sheets.ts";
+import { findForeignTexts } from "../support/browser/one-language.ts";
 
 const timeout = 2 * 3_600_000;
 const thumb = 40;

@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
-import { proxyLinks } from "../../rig/proxies.ts";
-import { Site, until } from "../../rig/site.ts";
-import { needs } from "../../setup/tools.ts";
-import { createJumpingClock } from "../jumping-clock.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
+import { proxyLinks } from "#test/rig/proxies.ts";
+import { Site, until } from "#test/rig/site.ts";
+import { needs } from "#test/setup/tools.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
 
 const current = join(import.meta.dirname, "../../../daemon/main.ts");
 const nameOf = (n: number): string => `${n}`.padStart(60, "g");

@@ -1,10 +1,15 @@
 // Gives a real box the settings of a university through its API, and reads them back after a restart.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxTerminalsOfBox } from "../../../config/devices.ts";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { printJob, removeDirectory, startBoxProcess, type TestBox } from "../box-process.ts";
-import { restartBoxProcess, startHallInOwnProcess, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
+import { maxTerminalsOfBox } from "#config/devices.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { printJob, removeDirectory, startBoxProcess, type TestBox } from "../support/box-process.ts";
+import {
+  restartBoxProcess,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "../support/hall.ts";
 
 const listNames = (stem: string, length: number): string[] =>
   Array.from({ length }, (_, n) => `${stem}-${n}`);

@@ -2,15 +2,20 @@
 // is a press, a filled field, a typed number or an opened address. Coins and the copier's own button are not counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sipAccount, startLibrarySystem } from "../../../daemon/demo/library-system.ts";
-import { buildDemoPdf } from "../../../daemon/demo/documents.ts";
-import { say } from "../../../daemon/words/index.ts";
 import type { Page } from "playwright-core";
-import { waitUntil } from "../locked-copier.ts";
-import { type FakeIoModule, startModule } from "../../fakes/io-module.ts";
-import { startFakePrinter } from "../../fakes/printer.ts";
-import { needs } from "../../setup/tools.ts";
-import { newDirectory, removeDirectory, startBoxProcess, type TestBox, until } from "../box-process.ts";
+import { buildDemoPdf } from "#demo/documents.ts";
+import { sipAccount, startLibrarySystem } from "#demo/library-system.ts";
+import { type FakeIoModule, startModule } from "#test/fakes/devices/io-module.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { needs } from "#test/setup/tools.ts";
+import { say } from "#words/index.ts";
+import {
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  type TestBox,
+  until,
+} from "../support/box-process.ts";
 import {
   openBrowser,
   openWindow,
@@ -18,7 +23,8 @@ import {
   sizes,
   browserTestMs as timeout,
   type Window,
-} from "../browser.ts";
+} from "../support/browser/browser.ts";
+import { waitUntil } from "../support/locked-copier.ts";
 
 const patron = { barcode: "21000001", name: "Samir Haddad", pin: "1789" };
 

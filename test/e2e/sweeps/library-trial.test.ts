@@ -1,12 +1,12 @@
 // Tests the console's pages for a library system that needs a client certificate.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startLibrarySystem } from "../../fakes/library-systems/index.ts";
-import { needs } from "../../setup/tools.ts";
-import { ApiBrowser } from "../api-browser.ts";
-import { sizes, browserTestMs as timeout } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { startHall } from "../hall.ts";
+import { startLibrarySystem } from "#test/fakes/library-systems/index.ts";
+import { needs } from "#test/setup/tools.ts";
+import { ApiBrowser } from "../support/browser/api-browser.ts";
+import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { startHall } from "../support/hall.ts";
 
 test("the test with a card asks for the client certificate, and then shows what it read", {
   skip: needs("chromium-headless-shell"),

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { runQuoin } from "../../daemon/cli/quoin.ts";
-import { ask, chosenPassword as password, must } from "../../daemon/http/safeguards-fixture.ts";
-import { startSmtpServer } from "../../fakes/smtp-server.ts";
-import { needs } from "../../setup/tools.ts";
-import { newDirectory, removeDirectory, startBoxProcess } from "../box-process.ts";
-import { formCluster, startBoxes } from "../boxes.ts";
-import { openBrowser, openWindow } from "../browser.ts";
-import { listFilesWith } from "../file-search.ts";
+import { runQuoin } from "#test/daemon/cli/quoin.ts";
+import { ask, must, chosenPassword as password } from "#test/daemon/http/safeguards-fixture.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { needs } from "#test/setup/tools.ts";
+import { newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
+import { openBrowser, openWindow } from "../support/browser/browser.ts";
+import { listFilesWith } from "../support/file-search.ts";
 
 test("the code of the first run lets the administrator in at an observer, and the next one after a restore", {
   skip: needs("etcd", "chromium-headless-shell"),

@@ -4,16 +4,16 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
-import { say } from "../../../daemon/words/index.ts";
-import { needs } from "../../setup/tools.ts";
-import { hallConfig, newDirectory, removeDirectory } from "../box-process.ts";
-import { openWindow, browserTestMs as timeout } from "../browser.ts";
-import { installAuthority } from "../browser-trust.ts";
-import { addAdministrator, params, submitSignIn } from "../console.ts";
-import { fetchUser, startHallInOwnProcess } from "../hall.ts";
-import { createJumpingClock } from "../jumping-clock.ts";
-import { launchOptions } from "../shared-browser.ts";
-import { addVirtualAuthenticator } from "../virtual-authenticator.ts";
+import { needs } from "#test/setup/tools.ts";
+import { say } from "#words/index.ts";
+import { hallConfig, newDirectory, removeDirectory } from "../support/box-process.ts";
+import { openWindow, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { installAuthority } from "../support/browser/browser-trust.ts";
+import { addAdministrator, params, submitSignIn } from "../support/browser/console.ts";
+import { launchOptions } from "../support/browser/shared-browser.ts";
+import { addVirtualAuthenticator } from "../support/browser/virtual-authenticator.ts";
+import { fetchUser, startHallInOwnProcess } from "../support/hall.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
 
 const name = "print.school.test";
 

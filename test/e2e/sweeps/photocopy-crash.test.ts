@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { sumBy } from "../../../daemon/domain/sum.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { newMachine, plugInMachine } from "../../fakes/cash-machine.ts";
-import { type FakeIoModule, startModule } from "../../fakes/io-module.ts";
-import { needs } from "../../setup/tools.ts";
+import { sumBy } from "#domain/sum.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { newMachine, plugInMachine } from "#test/fakes/devices/cash-machine.ts";
+import { type FakeIoModule, startModule } from "#test/fakes/devices/io-module.ts";
+import { needs } from "#test/setup/tools.ts";
 import {
   configWithCoins,
   fetchEndedJobs,
@@ -18,9 +18,9 @@ import {
   startBoxProcess,
   type TestBox,
   until,
-} from "../box-process.ts";
-import { fetchUser, pressKeys, waitForScreen } from "../hall.ts";
-import { addLockedCopier, waitUntil } from "../locked-copier.ts";
+} from "../support/box-process.ts";
+import { fetchUser, pressKeys, waitForScreen } from "../support/hall.ts";
+import { addLockedCopier, waitUntil } from "../support/locked-copier.ts";
 
 const steps = ["first coin", "second coin", "copies", "leaving", "pay-out", "receipt"] as const;
 type Step = (typeof steps)[number];

@@ -3,17 +3,17 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import type { Screen } from "../../../daemon/terminals/screen.ts";
-import { startModule } from "../../fakes/io-module.ts";
-import { startStripe, stripeKey, stripeWebhookSecret } from "../../../daemon/demo/payments/stripe-server.ts";
-import { CardOnReader } from "../../fakes/mdb-adapter.ts";
-import { needs } from "../../setup/tools.ts";
-import { hallConfig, newDirectory, until } from "../box-process.ts";
-import { browserTestMs, openBrowser, openWindow, sizes } from "../browser.ts";
-import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../hall.ts";
-import { openKioskScreen } from "../kiosk-screen.ts";
-import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import type { Screen } from "#terminals/screen.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { CardOnReader } from "#test/fakes/devices/mdb-adapter.ts";
+import { needs } from "#test/setup/tools.ts";
+import { hallConfig, newDirectory, until } from "../support/box-process.ts";
+import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
+import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
+import { addLockedCopier, insertCoin, waitUntil } from "../support/locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
   const data = await newDirectory();

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
-import { say } from "../../../daemon/words/index.ts";
-import { needs } from "../../setup/tools.ts";
-import { until } from "../box-process.ts";
-import { browserTestMs as timeout } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { startHall } from "../hall.ts";
-import { screenshotFolder } from "../../setup/pictures.ts";
-import { readQrCode, readText } from "../slip-reader.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
+import { needs } from "#test/setup/tools.ts";
+import { say } from "#words/index.ts";
+import { until } from "../support/box-process.ts";
+import { browserTestMs as timeout } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { startHall } from "../support/hall.ts";
+import { readQrCode, readText } from "../support/slip-reader.ts";
 
 const skip = needs("chromium-headless-shell", "pdftotext");
 

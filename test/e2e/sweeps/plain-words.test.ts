@@ -3,16 +3,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { languages, type Language, say } from "../../../daemon/words/index.ts";
-import { findInternals, findSchoolWords } from "../../daemon/words/stray-words.ts";
-import { needs } from "../../setup/tools.ts";
-import { loadConsolePages } from "../../webui/console-pages.ts";
-import { openBrowser, openWindow } from "../browser.ts";
-import { readDemoLink, startDemo } from "../demo-run.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { shownLines } from "../in-page.mjs";
-import { walkPages, watchRequests } from "../page-walk.ts";
-import { runQuoinInProcess } from "../../daemon/cli/quoin.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { findInternals, findSchoolWords } from "#test/daemon/words/stray-words.ts";
+import { shownLines } from "#test/e2e/support/browser/in-page.mjs";
+import { needs } from "#test/setup/tools.ts";
+import { loadConsolePages } from "#test/webui/console-pages.ts";
+import { type Language, languages, say } from "#words/index.ts";
+import { openBrowser, openWindow } from "../support/browser/browser.ts";
+import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
+import { readDemoLink, startDemo } from "../support/demo-run.ts";
 
 /** The pages of Settings › Advanced, which are written for technicians. */
 const advanced = /^\/admin\/(?:settings\/advanced|advanced|api|log|about)\b/;

@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { keyword } from "../../../daemon/ipp-protocol/build.ts";
-import { noIppeveprinter, startIppeveprinter } from "../../fakes/ippeveprinter.ts";
-import { pdfBytes } from "../../fixtures/pdf-bytes.ts";
-import { needs } from "../../setup/tools.ts";
-import { furnishBox, printJob, removeDirectory } from "../box-process.ts";
-import { sizes, browserTestMs as timeout } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { fetchUser, releaseWithCard, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
-import { startHostedBox } from "../hosted-box.ts";
+import { keyword } from "#ipp-protocol/build.ts";
+import { noIppeveprinter, startIppeveprinter } from "#test/fakes/printers/ippeveprinter.ts";
+import { pdfBytes } from "#test/fixtures/pdf-bytes.ts";
+import { needs } from "#test/setup/tools.ts";
+import { furnishBox, printJob, removeDirectory } from "../support/box-process.ts";
+import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { fetchUser, releaseWithCard, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
+import { startHostedBox } from "../support/hosted-box.ts";
 
 const attributes = `ATTR text printer-make-and-model "Example Plotter"
 ATTR mimeMediaType document-format-supported application/pdf

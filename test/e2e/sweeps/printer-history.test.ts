@@ -1,11 +1,11 @@
 // Tests that a printer's outage stays one entry of its history while a box restarts, alone and in a cluster.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startFakePrinter } from "../../fakes/printer.ts";
-import { needs } from "../../setup/tools.ts";
-import { furnishBox, type TestBox, until } from "../box-process.ts";
-import { formCluster, startBoxes } from "../boxes.ts";
-import { createJumpingClock } from "../jumping-clock.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { needs } from "#test/setup/tools.ts";
+import { furnishBox, type TestBox, until } from "../support/box-process.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
 
 const params = { printer: "hall" };
 const readAlerts = async ({ client }: TestBox) =>

@@ -2,14 +2,14 @@
 // that is killed halfway.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { writeSimplePdf } from "../../../daemon/printing/documents/plain-pdf.ts";
-import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
-import { type FakePrinter, startFakePrinter } from "../../fakes/printer.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
-import { needs } from "../../setup/tools.ts";
-import { furnishBox, printJob, type TestBox } from "../box-process.ts";
-import { type Boxes, formCluster, startBoxes, until } from "../boxes.ts";
-import { addLibrary, pagesOn, sendThesis } from "../finish-fixture.ts";
+import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
+import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
+import { needs } from "#test/setup/tools.ts";
+import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
+import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
+import { addLibrary, pagesOn, sendThesis } from "../support/finish-fixture.ts";
 import {
   fetchHeldJobs,
   fetchUser,
@@ -17,8 +17,8 @@ import {
   startHallInOwnProcess,
   waitForEndedJobs,
   waitForPricedJobs,
-} from "../hall.ts";
-import { outcomesOf } from "../rerouting-fixture.ts";
+} from "../support/hall.ts";
+import { outcomesOf } from "../support/rerouting-fixture.ts";
 
 const timeout = 480_000;
 const skip = needs("etcd");

@@ -1,13 +1,13 @@
 // Tests which jobs of a stopped printer an operator can send to another, and that the others lose nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
-import { type TestBox, until } from "../box-process.ts";
-import { browserTestMs as timeout } from "../browser.ts";
-import { buildThesis, pagesOn, sendThesis } from "../finish-fixture.ts";
-import { fetchUser, waitForEndedJobs } from "../hall.ts";
-import { outcomesOf, startTwoPrinters } from "../rerouting-fixture.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
+import { type TestBox, until } from "../support/box-process.ts";
+import { browserTestMs as timeout } from "../support/browser/browser.ts";
+import { buildThesis, pagesOn, sendThesis } from "../support/finish-fixture.ts";
+import { fetchUser, waitForEndedJobs } from "../support/hall.ts";
+import { outcomesOf, startTwoPrinters } from "../support/rerouting-fixture.ts";
 
 const notPossible = 0x0404;
 

@@ -1,12 +1,12 @@
 // Opens every group of settings in a real browser, at the place that the console's table gives it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { needs } from "../../setup/tools.ts";
-import { loadConsoleModule } from "../../webui/console-pages.ts";
-import { openBrowser, openWindow, password, signInDirectly } from "../browser.ts";
-import { openConsolePage } from "../console.ts";
-import { shareHall } from "../hall.ts";
-import { moveTo, shareConsole } from "../shared-console.ts";
+import { needs } from "#test/setup/tools.ts";
+import { loadConsoleModule } from "#test/webui/console-pages.ts";
+import { openBrowser, openWindow, password, signInDirectly } from "../support/browser/browser.ts";
+import { openConsolePage } from "../support/browser/console.ts";
+import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
+import { shareHall } from "../support/hall.ts";
 
 const options = { skip: needs("window"), timeout: 240_000 };
 const shared = shareHall();
@@ -14,7 +14,7 @@ const consoleOn = shareConsole(shared);
 const { settingGroups, advancedUrl } = await loadConsoleModule<{
   settingGroups: Record<string, { at: string; names: string[]; isOnPage?: true }>;
   advancedUrl: string;
-}>("parts/setting-groups.ts");
+}>("parts/settings/setting-groups.ts");
 /** Their pages have forms of their own, with lists to choose from or a file to upload. */
 const ownForms = ["locale", "authority"];
 

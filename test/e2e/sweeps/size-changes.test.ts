@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PDFDocument } from "@cantoo/pdf-lib";
-import { say } from "../../../daemon/words/index.ts";
-import { needs } from "../../setup/tools.ts";
-import { printJob, type TestBox, until } from "../box-process.ts";
-import { sizes, browserTestMs as timeout, type Window } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
-import { openKioskScreen } from "../kiosk-screen.ts";
-import { openPortalAsAmelie } from "../portal-person.ts";
+import { needs } from "#test/setup/tools.ts";
+import { say } from "#words/index.ts";
+import { printJob, type TestBox, until } from "../support/box-process.ts";
+import { sizes, browserTestMs as timeout, type Window } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
+import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
+import { pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
 
 const skip = needs("window") || needs("gs");
 const change = /Les pages A0 sont réduites en A4/;

@@ -2,20 +2,18 @@
 // language nothing leaves the screen, and the three keys keep their boxes.
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { test, type TestContext } from "node:test";
-import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { type Language, say } from "../../../daemon/words/index.ts";
-import { startModule } from "../../fakes/io-module.ts";
-import { screenshotFolder } from "../../setup/pictures.ts";
-import { needs } from "../../setup/tools.ts";
-import { printJob, type TestBox, until } from "../box-process.ts";
-import { addLibrary, pagesOn, sendThesis } from "../finish-fixture.ts";
-import { fetchUser, pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { illegible } from "../illegible.mjs";
-import { openKioskScreen } from "../kiosk-screen.ts";
-import { openConsole } from "../console.ts";
-import { addPerson } from "../box-process.ts";
+import { type TestContext, test } from "node:test";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { illegible } from "#test/e2e/support/browser/illegible.mjs";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
+import { needs } from "#test/setup/tools.ts";
+import { type Language, say } from "#words/index.ts";
+import { addPerson, printJob, type TestBox, until } from "../support/box-process.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
+import { addLibrary, pagesOn, sendThesis } from "../support/finish-fixture.ts";
+import { fetchUser, pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
 
 const options = { skip: needs("chromium-headless-shell"), timeout: 600_000 };
 const medium = { width: 800, height: 480 };

@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { simpleParser } from "mailparser";
 import { createTransport } from "nodemailer";
-import { freePort } from "../../fakes/free-port.ts";
-import { startSmtpServer } from "../../fakes/smtp-server.ts";
-import { attachedPart, mailWith } from "../../fixtures/mails.ts";
-import { needs } from "../../setup/tools.ts";
-import { hallConfig } from "../box-process.ts";
-import { browserTestMs, openBrowser, openWindow, sizes, type Window } from "../browser.ts";
-import { openConsole } from "../console.ts";
-import { startHall } from "../hall.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { attachedPart, mailWith } from "#test/fixtures/mails.ts";
+import { needs } from "#test/setup/tools.ts";
+import { hallConfig } from "../support/box-process.ts";
+import { browserTestMs, openBrowser, openWindow, sizes, type Window } from "../support/browser/browser.ts";
+import { openConsole } from "../support/browser/console.ts";
+import { startHall } from "../support/hall.ts";
 
 async function mailToLibrary(t: TestContext) {
   const [answers, port] = [await startSmtpServer(), await freePort()];

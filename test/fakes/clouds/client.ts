@@ -1,5 +1,5 @@
 // Connects the product's HTTP client to the simulated clouds through their proxy, without any name lookup.
-import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
 import { testHttpClient } from "../http-client.ts";
 import type { Clouds } from "./clouds.ts";
 

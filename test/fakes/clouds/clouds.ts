@@ -6,7 +6,7 @@ import { createServer as createProxy, type IncomingMessage, type ServerResponse 
 import { createServer } from "node:https";
 import { type AddressInfo, connect, type Server, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
-import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 import { EntraDirectory } from "./entra-directory.ts";
 import { type Answer, type CloudRequest, type MailProtocol, Refused } from "./exchange.ts";
 import { GoogleAdmin } from "./google-admin.ts";

@@ -2,7 +2,7 @@
 // Sources: the discovery document of admin directory_v1, as the package @googleapis/admin carries it, and
 // Google's page on the API's limits and quotas. Reasons and shapes are Google's; the messages are not.
 import { createHash, randomBytes } from "node:crypto";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 import {
   type Answer,
   bearerOf,

@@ -9,7 +9,7 @@ import {
   randomInt,
   verify,
 } from "node:crypto";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 import {
   type Answer,
   type CloudRequest,

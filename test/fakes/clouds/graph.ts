@@ -2,7 +2,7 @@
 // Sources: microsoftgraph/msgraph-metadata and microsoftgraph/microsoft-graph-docs-contrib (delta query,
 // transitive members, permissions, throttling). Codes and shapes are Microsoft's; the messages are not.
 import { randomBytes, randomUUID } from "node:crypto";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { EntraDirectory, EntraObject } from "./entra-directory.ts";
 import {
   type Answer,

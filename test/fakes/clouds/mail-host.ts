@@ -1,7 +1,7 @@
 // Plays the mail servers of Microsoft 365 or Google: a real Dovecot, for IMAP and SMTP, that asks the simulated
 // clouds whether a token opens its one mailbox.
-import { startDovecot } from "../dovecot.ts";
-import { startSmtpServer } from "../smtp-server.ts";
+import { startDovecot } from "../mail/dovecot.ts";
+import { startSmtpServer } from "../mail/smtp-server.ts";
 import type { Clouds } from "./clouds.ts";
 
 export const printAddress = "print@school.example";

@@ -3,7 +3,7 @@
 // page on OAuth for IMAP, POP and SMTP, and the package @azure/msal-node. Codes and shapes are Microsoft's; the
 // sentences after the codes are not, so a client must not depend on them.
 import { constants, createHash, randomBytes, randomUUID, verify, X509Certificate } from "node:crypto";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
+import type { Clock } from "#runtime/clock.ts";
 import {
   type Answer,
   type CloudRequest,

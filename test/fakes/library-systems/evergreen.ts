@@ -8,15 +8,15 @@
 import {
   answerDate,
   decode,
+  decrypt,
   type Encoding,
   encode,
+  encrypt,
   fieldsStart,
   flags,
   noItems,
   readFields,
-  seal,
   sendAgain,
-  unseal,
   writeFields,
   yesOrNo,
 } from "./lines.ts";
@@ -73,9 +73,9 @@ export const evergreen: System = {
       const text = decode(received, "utf-8").replace(/^[^A-z0-9]+|[^A-z0-9]+$|\n/g, "");
       if (text === "") return {};
       if (!isLoggedIn && text.startsWith("99")) return { closes: true };
-      const { message, sequence, isDamaged } = unseal(encode(text, "utf-8"));
+      const { message, sequence, isDamaged } = decrypt(encode(text, "utf-8"));
       if (isDamaged) return { bytes: sendAgain, closes: !isLoggedIn };
-      const reply = (answer: string) => ({ bytes: `${seal(write(answer, encoding), sequence)}\r` });
+      const reply = (answer: string) => ({ bytes: `${encrypt(write(answer, encoding), sequence)}\r` });
       if (message.startsWith("93")) {
         if (!/^93[0 ]{2}/.test(message) || !isAccount(readFields(message, fieldsStart.login)))
           return { ...reply("940"), closes: isLoggedIn || ++failedLogins === loginAttempts };

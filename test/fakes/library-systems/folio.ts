@@ -9,13 +9,13 @@
 import {
   answerDate,
   decode,
+  decrypt,
   encode,
+  encrypt,
   fieldsStart,
   noItems,
   readFields,
-  seal,
   sendAgain,
-  unseal,
   writeFields,
   yesOrNo,
 } from "./lines.ts";
@@ -79,7 +79,7 @@ export const folio: System = {
     let login: ReturnType<typeof readFields> | undefined;
     return (line) => {
       const request = errorDetection
-        ? unseal(line)
+        ? decrypt(line)
         : { message: line, sequence: undefined, isDamaged: false };
       // A line feed after the carriage return spoils the next request.
       const isInvalid = request.isDamaged || !/^\d\d/.test(line);
@@ -89,7 +89,7 @@ export const folio: System = {
       if (!/^(93|99|63)/.test(message)) refuseToImitate(message);
       const error = findParserError(message);
       if (error) return { bytes: `${encode(problem + error, encoding)}\r` };
-      const reply = (text: string) => ({ bytes: `${seal(encode(text, encoding), request.sequence)}\r` });
+      const reply = (text: string) => ({ bytes: `${encrypt(encode(text, encoding), request.sequence)}\r` });
       if (message.startsWith("63")) return reply(describePatron(message, login !== undefined, checksPins));
       if (message.startsWith("99"))
         return login ? reply(describeStatus(login.CP)) : { bytes: `${missingToken}\r` };

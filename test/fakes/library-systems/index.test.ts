@@ -4,7 +4,7 @@ import { connect } from "node:net";
 import { test } from "node:test";
 import { connect as connectTls } from "node:tls";
 import { type LibrarySystem, startLibrarySystem } from "./index.ts";
-import { seal } from "./lines.ts";
+import { encrypt } from "./lines.ts";
 
 const login = "9300CNquoin|COsip-secret|";
 const ask = (number: number, pin: string) =>
@@ -33,7 +33,7 @@ for (const name of ["koha", "evergreen", "folio", "alma", "polaris", "sierra", "
 
 test("FOLIO as delivered answers a checksum with text, and checks no PIN", async () => {
   await using system = await startLibrarySystem("folio");
-  assert.match(await exchange(system, [seal(login, "0")]), /^Problems handling the request: /);
+  assert.match(await exchange(system, [encrypt(login, "0")]), /^Problems handling the request: /);
   assert.match(await exchange(system, [login, ask(1, "0000")]), /\|BLY\|BHUSD\|/);
 });
 
@@ -44,7 +44,7 @@ test("Koha as delivered takes a PIN in UTF-8, and answers in Latin-1", async () 
 
 test("Evergreen asks again for a line that is not UTF-8", async () => {
   await using system = await startLibrarySystem("evergreen");
-  assert.equal(await exchange(system, [login, seal(ask(2, "clé4712"), "1")]), "941\r96AZFEF6\r");
+  assert.equal(await exchange(system, [login, encrypt(ask(2, "clé4712"), "1")]), "941\r96AZFEF6\r");
 });
 
 test("Alma reads nothing from a client without a certificate", async () => {

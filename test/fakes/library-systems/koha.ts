@@ -8,15 +8,15 @@
 import {
   answerDate,
   checksumOf,
+  decrypt,
   type Encoding,
   encode,
+  encrypt,
   fieldsStart,
   flags,
   noItems,
   readFields,
-  seal,
   sendAgain,
-  unseal,
   writeFields,
   yesOrNo,
 } from "./lines.ts";
@@ -55,7 +55,7 @@ function describePatron(message: string): string {
 /** Without an encoding Perl prints Latin-1 if that suffices, else UTF-8, but sums the characters. */
 function write(text: string, sequence: string | undefined, encoding: Encoding | undefined): string {
   if (encoding || encode(text, "latin1") === text)
-    return `${seal(encode(text, encoding ?? "latin1"), sequence)}\r\n`;
+    return `${encrypt(encode(text, encoding ?? "latin1"), sequence)}\r\n`;
   const summed = `${text}AY${sequence}AZ`;
   const line =
     sequence === undefined ? text : summed + checksumOf(Buffer.from(summed, "latin1").toString("latin1"));
@@ -73,7 +73,7 @@ export const koha: System = {
       // The end is trimmed even where it belongs to the last field, such as a PIN that ends in "!".
       const line = received.replace(/^[^A-z0-9]+|[^A-z0-9]+$|\n/g, "");
       if (line === "" || !(isLoggedIn || line.startsWith("93"))) return { closes: true };
-      const { message, sequence, isDamaged } = unseal(line);
+      const { message, sequence, isDamaged } = decrypt(line);
       if (isDamaged) return { bytes: sendAgain, closes: !isLoggedIn };
       const reply = (text: string) => ({ bytes: write(text, sequence, encoding) });
       switch (message.slice(0, 2)) {

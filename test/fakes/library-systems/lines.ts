@@ -30,7 +30,7 @@ export function checksumOf(bytes: string): string {
 }
 
 /** Adds error detection, unless there is no sequence number. */
-export function seal(bytes: string, sequence: string | undefined): string {
+export function encrypt(bytes: string, sequence: string | undefined): string {
   if (sequence === undefined) return bytes;
   const summed = `${bytes}AY${sequence}AZ`;
   return summed + checksumOf(summed);
@@ -43,7 +43,7 @@ interface Unsealed {
   readonly isDamaged: boolean;
 }
 
-export function unseal(line: string): Unsealed {
+export function decrypt(line: string): Unsealed {
   if (line.slice(-9, -7) !== "AY") return { message: line, sequence: undefined, isDamaged: false };
   const isDamaged = checksumOf(line.slice(0, -4)) !== line.slice(-4).toUpperCase();
   return { message: line.slice(0, -9), sequence: line.at(-7), isDamaged };

@@ -4,7 +4,16 @@
 // That follows 3M's definition of SIP2, in its stricter reading: a wrong checksum gets 96, and a request
 // before the login closes the connection. Unless the site says otherwise, a line with a checksum is
 // answered with one. Location code, institution and terminal password are not checked.
-import { decode, type Encoding, encode, fieldsStart, readFields, seal, sendAgain, unseal } from "./lines.ts";
+import {
+  decode,
+  decrypt,
+  type Encoding,
+  encode,
+  encrypt,
+  fieldsStart,
+  readFields,
+  sendAgain,
+} from "./lines.ts";
 import { findPatron, isAccount, type Patron } from "./patrons.ts";
 import { type Conversation, refuseToImitate, type SiteSwitches } from "./system.ts";
 
@@ -24,11 +33,11 @@ export function converseByStandard(answers: Answers, switches: SiteSwitches): Co
   const { errorDetection, encoding = answers.encoding, needsLogin = true } = switches;
   let isLoggedIn = !needsLogin;
   return (line) => {
-    const request = unseal(line.replace(/^\n/, ""));
+    const request = decrypt(line.replace(/^\n/, ""));
     const sequence = errorDetection === false ? undefined : request.sequence;
     if (sequence === undefined ? errorDetection : request.isDamaged) return { bytes: sendAgain };
     const message = decode(request.message, encoding);
-    const reply = (text: string) => ({ bytes: `${seal(encode(text, encoding), sequence)}\r` });
+    const reply = (text: string) => ({ bytes: `${encrypt(encode(text, encoding), sequence)}\r` });
     if (message.startsWith("93")) {
       isLoggedIn = isAccount(readFields(message, fieldsStart.login));
       return reply(isLoggedIn ? "941" : "940");

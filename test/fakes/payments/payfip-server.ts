@@ -14,7 +14,7 @@ import {
   type ProviderServer,
   type SentNotification,
   startProvider,
-} from "../../../daemon/demo/payments/provider-server.ts";
+} from "#demo/payments/provider-server.ts";
 
 export const payfipClient = "000001";
 

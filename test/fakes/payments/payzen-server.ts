@@ -13,7 +13,7 @@ import {
   refundsOf,
   type SentNotification,
   startProvider,
-} from "../../../daemon/demo/payments/provider-server.ts";
+} from "#demo/payments/provider-server.ts";
 
 export const payzenShop = "10000001";
 export const payzenPassword = "prodpassword_of0the0simulated0shop";

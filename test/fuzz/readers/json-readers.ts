@@ -1,18 +1,15 @@
 // The readers of providers' JSON, with their samples and costly shapes.
 import { createHmac, generateKeyPairSync, sign } from "node:crypto";
-import { createNextcloudStorage } from "../../../daemon/features/jobs/clouds/nextcloud.ts";
-import {
-  type PaymentProvider,
-  ProviderRefused,
-} from "../../../daemon/features/payments/provider-interface.ts";
-import { payzen } from "../../../daemon/features/payments/providers/payzen.ts";
-import { stripe } from "../../../daemon/features/payments/providers/stripe.ts";
-import { createOidcProtocol } from "../../../daemon/features/sign-in/providers/oidc.ts";
-import type { SignInRequest } from "../../../daemon/features/sign-in/providers/protocol.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { inSlices } from "../../../daemon/runtime/event-loop.ts";
-import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
-import { openBundle, parseUnverifiedHeader } from "../../../daemon/update-format/bundle.ts";
+import { createNextcloudStorage } from "#features/jobs/clouds/nextcloud.ts";
+import { type PaymentProvider, ProviderRefused } from "#features/payments/provider-interface.ts";
+import { payzen } from "#features/payments/providers/payzen.ts";
+import { stripe } from "#features/payments/providers/stripe.ts";
+import { createOidcProtocol } from "#features/sign-in/providers/oidc.ts";
+import type { SignInRequest } from "#features/sign-in/providers/protocol.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { inSlices } from "#runtime/event-loop.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
+import { openBundle, parseUnverifiedHeader } from "#update-format/bundle.ts";
 import { numbered, type Reader, repeated, type Shape } from "./shapes.ts";
 
 const mebibyte = 1024 * 1024;

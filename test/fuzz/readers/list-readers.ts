@@ -1,17 +1,17 @@
 // The readers of lists and logs, with their samples and costly shapes.
-import { splitBackupLines } from "../../../daemon/features/backup/backup-file.ts";
-import { parseUserList } from "../../../daemon/features/lists/columns.ts";
-import { readPrintLog } from "../../../daemon/features/print-servers/print-log-parser.ts";
-import { inSlices } from "../../../daemon/runtime/event-loop.ts";
+import { splitBackupLines } from "#features/backup/backup-file.ts";
+import { parseUserList } from "#features/lists/reading/columns.ts";
+import { readPrintLog } from "#features/print-servers/print-log-parser.ts";
+import { inSlices } from "#runtime/event-loop.ts";
 import {
   isTotalLabel,
   normalizeAmountHeader,
   parseAmountCell,
   parseDateCell,
   parseYesNoCell,
-} from "../../../daemon/runtime/sheets/cells.ts";
-import { readSheetRows } from "../../fixtures/sheet-rows.ts";
-import { buildWorkbook, sharedTextRow } from "../../fixtures/workbooks.ts";
+} from "#runtime/sheets/cells.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { buildWorkbook, sharedTextRow } from "#test/fixtures/workbooks.ts";
 import { numbered, type Reader, readAll, repeated } from "./shapes.ts";
 import { xmlShapes } from "./xml-readers.ts";
 

@@ -1,14 +1,14 @@
 // The readers of mail and of the start of documents, with their samples and costly shapes.
 import { strToU8, zipSync } from "fflate";
-import { stripDriverCommands } from "../../../daemon/printing/documents/driver-files/strip-job-commands.ts";
-import { disarmPostScript } from "../../../daemon/printing/documents/driver-files/postscript-command-filter.ts";
-import { recognizeDocument } from "../../../daemon/printing/documents/format-detection.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { inSlices } from "../../../daemon/runtime/event-loop.ts";
-import { verifyMailSender } from "../../../daemon/runtime/mail/received/dmarc-check.ts";
-import { parseReceivedMail } from "../../../daemon/runtime/mail/received/received-mail.ts";
-import { isConfirmedByService } from "../../../daemon/runtime/mail/received/server-verdict.ts";
-import { winmailAttribute, winmailOf } from "../../fixtures/mails.ts";
+import { disarmPostScript } from "#printing/documents/driver-files/postscript-command-filter.ts";
+import { stripDriverCommands } from "#printing/documents/driver-files/strip-job-commands.ts";
+import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { inSlices } from "#runtime/event-loop.ts";
+import { verifyMailSender } from "#runtime/mail/received/dmarc-check.ts";
+import { parseReceivedMail } from "#runtime/mail/received/received-mail.ts";
+import { isConfirmedByService } from "#runtime/mail/received/server-verdict.ts";
+import { winmailAttribute, winmailOf } from "#test/fixtures/mails.ts";
 import { numbered, type Reader, readAll, repeated } from "./shapes.ts";
 
 const from = "From: Amelie <amelie@school.example>\r\n";

@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { ReaderReport } from "./reader-child.ts";
 import { readers } from "./readers.ts";
 

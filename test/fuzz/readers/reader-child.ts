@@ -1,8 +1,8 @@
 // Measures one reader in a process of its own, and reports each input to `processor-time.ts`. Arguments: the
 // reader's name, the seed, and the number of random shapes.
 import { parse } from "csv-parse/sync";
-import { errorMessage } from "../../../daemon/domain/error-message.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { readers } from "./readers.ts";
 import { type Reader, randomShape, type Shape } from "./shapes.ts";
 

@@ -1,20 +1,17 @@
 // The readers of XML, with their samples and costly shapes.
 import { deflateRawSync } from "node:zlib";
-import {
-  parseScannerCapabilities,
-  parseScannerStatus,
-} from "../../../daemon/features/scans/escl-messages.ts";
-import { parseCasValidation } from "../../../daemon/features/sign-in/providers/cas.ts";
-import { SignInRejected, type SignInRequest } from "../../../daemon/features/sign-in/providers/protocol.ts";
-import { readSamlMetadata } from "../../../daemon/features/sign-in/providers/metadata-reader.ts";
-import { saml } from "../../../daemon/features/sign-in/providers/saml.ts";
-import { makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { readXml } from "../../../daemon/runtime/xml.ts";
-import { inSlices } from "../../../daemon/runtime/event-loop.ts";
-import { signList } from "../../fakes/federation.ts";
-import { createIdentity } from "../../fakes/saml-provider.ts";
+import { makeAuthority } from "#features/network/certificates/authority.ts";
+import { parseScannerCapabilities, parseScannerStatus } from "#features/scans/escl/escl-messages.ts";
+import { parseCasValidation } from "#features/sign-in/providers/cas.ts";
+import { readSamlMetadata } from "#features/sign-in/providers/metadata-reader.ts";
+import { SignInRejected, type SignInRequest } from "#features/sign-in/providers/protocol.ts";
+import { saml } from "#features/sign-in/providers/saml.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { inSlices } from "#runtime/event-loop.ts";
+import { readXml } from "#runtime/formats/xml.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { signList } from "#test/fakes/sign-in/federation.ts";
+import { createIdentity } from "#test/fakes/sign-in/saml-provider.ts";
 import { numbered, type Reader, repeated, type Shape } from "./shapes.ts";
 
 /** Costly shapes of XML, as the content of an element. */

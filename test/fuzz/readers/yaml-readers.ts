@@ -1,6 +1,6 @@
 // The readers of YAML, with their samples and costly shapes.
-import { loadConfig, parseTypedValue } from "../../../config/index.ts";
-import { parseStickFile } from "../../../daemon/features/updates/cli/stick-plan.ts";
+import { loadConfig, parseTypedValue } from "#config/index.ts";
+import { parseStickFile } from "#features/updates/cli/stick-plan.ts";
 import { numbered, type Reader, repeated, type Shape } from "./shapes.ts";
 
 /** Costly shapes of YAML, as the value of a key that `open` ends with. */

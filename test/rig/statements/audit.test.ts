@@ -1,7 +1,7 @@
 // Tests the audit of what the boxes say: a truthful day passes, and each planted lie is reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { say } from "../../../daemon/words/say.ts";
+import { say } from "#words/say.ts";
 import { findFalseStatements } from "./audit.ts";
 import { type Cause, listLinkCauses, type Members } from "./causes.ts";
 import { toClaims, toMail } from "./claims.ts";

@@ -1,6 +1,6 @@
 // Audits what the boxes said against what the rig did to them: every urgent finding and mail has a cause, every
 // lasting cause and every refusal has a finding, and only what is solved is called so.
-import { mailPauseMs } from "../../../daemon/domain/reports/mail-queue.ts";
+import { mailPauseMs } from "#domain/reports/mail-queue.ts";
 import {
   type Cause,
   type CauseRule,

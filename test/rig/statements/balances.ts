@@ -1,6 +1,6 @@
 // Reads people's credit where they read it themselves: on the terminal of each box, and in the portal.
-import type { MeView } from "../../../daemon/features/people/routes/me.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import type { MeView } from "#features/people/routes/me.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { BalanceReading, History } from "../history.ts";
 import type { Site } from "../site.ts";
 import { people, printerName } from "../workload.ts";

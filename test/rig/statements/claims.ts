@@ -1,7 +1,7 @@
 // Turns the boxes' findings and mails into claims. A mail carries no code, so its subject is looked up among
 // the product's English sentences.
-import type { FindingView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { en } from "../../../daemon/words/en.ts";
+import type { FindingView } from "#features/diagnosis/routes/status.ts";
+import { en } from "#words/en.ts";
 import type { Mail, Reading } from "./observations.ts";
 
 const findBoxNames = (text: string): string[] => [...new Set(text.match(/\bbox\d+\b/g))].sort();

@@ -1,6 +1,6 @@
 // Records what the rig did to the boxes, how the machine held them up, and what they said. All times are in ms
 // on the rig's monotonic clock.
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import type { Cause } from "./causes.ts";
 
 export interface Span {

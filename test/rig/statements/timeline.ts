@@ -1,6 +1,6 @@
 // Says which causes explain a claim at a given time. Time counts only while the machine lets the boxes run, so
 // that a slow machine is given longer, and a stall is itself a cause for boxes to be silent or cut off.
-import { sumBy } from "../../../daemon/domain/sum.ts";
+import { sumBy } from "#domain/sum.ts";
 import { type Cause, causeRules, listLinkCauses, type Members } from "./causes.ts";
 import type { Claim, Observations, PlantedFault, Span, Stall } from "./observations.ts";
 

@@ -3,12 +3,12 @@
 import { open } from "node:fs/promises";
 import { request } from "node:http";
 import { join } from "node:path";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { FindingView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { parseMailHeader } from "../../../daemon/runtime/mail/received/received-mail.ts";
-import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
-import type { SmtpServer } from "../../fakes/smtp-server.ts";
+import { defined } from "#domain/defined.ts";
+import type { FindingView } from "#features/diagnosis/routes/status.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { parseMailHeader } from "#runtime/mail/received/received-mail.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
+import type { SmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import type { Site } from "../site.ts";
 import { pairMails } from "./audit.ts";
 import { causeRules, mailDelayMs } from "./causes.ts";

@@ -1,8 +1,8 @@
 // Builds the version that an upgrade goes to, as a separate checkout: the working tree, or a simulated version
 // with the next higher feature level, which adds a command and a field that the working tree does not know.
-import about from "../../../package.json" with { type: "json" };
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";
+import about from "#package.json" with { type: "json" };
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { type Checkout, createPatchedCheckout, type Replacement } from "../checkout.ts";
 import { printerName } from "../workload.ts";
 
@@ -19,7 +19,7 @@ export interface NextVersion extends Checkout {
 const next = { version: "99.0.0", level: ownFeatureLevel + 1 } as const;
 
 const routeKeys = `summary: { en: "", fr: "" }, subject: "printers", who: "operator", permission: "printers.change",
-  freshProof: "never", approval: "never", repeat: "runs-again"`;
+  reauthentication: "never", approval: "never", repeat: "runs-again"`;
 
 /** Shortens the ten minutes in which a downgrade is still possible. */
 const shortRollbackWindow: readonly Replacement[] = [

@@ -2,8 +2,8 @@
 // Both versions run side by side for a given time. Once all boxes are upgraded, the new features are enabled
 // and downgrades are refused.
 import { resolve } from "node:path";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { checkOutLastRelease } from "../../released/release-checkout.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { checkOutLastRelease } from "#test/released/release-checkout.ts";
 import { findViolations } from "../audit.ts";
 import { directLinks } from "../direct-links.ts";
 import { waitForFinalState } from "../final-state.ts";

@@ -4,7 +4,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { runRollingUpgrade } from "./rolling.ts";
 
 const { values } = parseArgs({

@@ -1,8 +1,8 @@
 // Workload for the upgrade soak: every second, a user sends a document to one box and prints one at another.
 // Users skip a restarting box; any problem at a running box is a failure.
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { PrintRefused, printJob } from "../../e2e/box-process.ts";
-import { pagesPdf } from "../../fixtures/pdf-documents.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { PrintRefused, printJob } from "#test/e2e/support/box-process.ts";
+import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import type { History } from "../history.ts";
 import type { Site } from "../site.ts";
 import { people, printerName } from "../workload.ts";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { isMainThread } from "node:worker_threads";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 async function measureMemory(): Promise<{ heap: number; resident: number }> {
   setFlagsFromString("--expose-gc");

@@ -3,10 +3,10 @@
 // certificate is valid from five years before the cluster was founded.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { minuteMs } from "../../../daemon/domain/time-units.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { createJumpingClock, type JumpingClock } from "../../e2e/jumping-clock.ts";
-import { freePort } from "../../fakes/free-port.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createJumpingClock, type JumpingClock } from "#test/e2e/support/jumping-clock.ts";
+import { freePort } from "#test/fakes/free-port.ts";
 import type { Links } from "../links.ts";
 import { Site, until } from "../site.ts";
 

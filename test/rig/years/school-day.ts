@@ -1,10 +1,11 @@
 // What happens at the school on its working days.
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { maxRecentReceipts } from "../../../daemon/domain/money/till.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { Caller } from "../../bench/university/caller.ts";
-import { printJob } from "../../e2e/box-process.ts";
-import { pagesPdf } from "../../fixtures/pdf-documents.ts";
+
+import { maxRecentReceipts } from "#domain/money/till.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Caller } from "#test/bench/university/caller.ts";
+import { printJob } from "#test/e2e/support/box-process.ts";
+import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { until } from "../site.ts";
 import { department, printerName } from "../workload.ts";
 import { dateOf, group, head, insist, queue, type School, teacher, till } from "./school.ts";

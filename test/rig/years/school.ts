@@ -1,9 +1,9 @@
 // A school that lives the same year again and again, through the API. Pupils stay for one year and teachers
 // for good, so from the second year on the school is the same at the end of each year.
 import { randomUUID } from "node:crypto";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { type Answer, Caller, type Input, type ShortName } from "../../bench/university/caller.ts";
-import type { TestBox } from "../../e2e/box-process.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { type Answer, Caller, type Input, type ShortName } from "#test/bench/university/caller.ts";
+import type { TestBox } from "#test/e2e/support/box-process.ts";
 import { History } from "../history.ts";
 import { until } from "../site.ts";
 import { department, printerName, sidePrice } from "../workload.ts";

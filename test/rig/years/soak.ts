@@ -1,13 +1,13 @@
 // Lets three real boxes live many school years. They begin with the code of the second release and are upgraded
 // in the first year; one of them is replaced in the second. The run ends with the audit of the money.
 import { join } from "node:path";
-import { defaultRetention } from "../../../daemon/domain/people/personal-data-retention.ts";
-import { dayMs, hourMs } from "../../../daemon/domain/time-units.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
-import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
-import { checkOutSecondRelease } from "../../released/release-checkout.ts";
-import { bundleTestBox } from "../../runner/box-program.ts";
+import { defaultRetention } from "#domain/people/personal-data-retention.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
+import { checkOutSecondRelease } from "#test/released/release-checkout.ts";
+import { bundleTestBox } from "#test/runner/box-program.ts";
 import { type SiteFacts, waitForFinalState } from "../final-state.ts";
 import type { Site } from "../site.ts";
 import type { SoakResult } from "../soak.ts";

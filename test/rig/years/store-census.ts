@@ -2,11 +2,11 @@
 // kind of record is counted without being named here.
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
-import { openLmdb } from "../../../cluster/lmdb-file.ts";
-import { decodeEntry, entryName } from "../../../cluster/records.ts";
-import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
-import { maxSerials } from "../../../daemon/state/decide/boxes/box-certificates.ts";
-import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
+import { openLmdb } from "#cluster/lmdb/lmdb-file.ts";
+import { decodeEntry, entryName } from "#cluster/records.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { maxSerials } from "#state/decide/boxes/box-certificates.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 
 export type Census = ReadonlyMap<string, { readonly keys: number; readonly bytes: number }>;
 

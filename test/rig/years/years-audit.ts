@@ -1,5 +1,5 @@
 // Audits the money of all school years.
-import { isMoneyRow, type MoneyRow, type Row } from "../../../daemon/domain/money/ledger.ts";
+import { isMoneyRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";
 import { findViolations } from "../audit.ts";
 import { rowsOf, type SiteFacts } from "../final-state.ts";
 import type { School } from "./school.ts";

@@ -1,13 +1,13 @@
 // Planted bugs, each of which disables one safeguard of the product. The simulation must find every one.
 
-import type { AccountId, ReservationId } from "../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Allowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
-import type { Online } from "../../../daemon/offline/cluster-interface.ts";
-import { Holdings } from "../../../daemon/offline/holdings.ts";
-import type { JournalFiles } from "../../../daemon/offline/journal-files.ts";
-import type { DrainPosition, JournalEntry } from "../../../daemon/state/journal.ts";
+import type { Allowance } from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, ReservationId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Online } from "#offline/cluster-interface.ts";
+import { Holdings } from "#offline/holdings.ts";
+import type { JournalFiles } from "#offline/journal-files.ts";
+import type { DrainPosition, JournalEntry } from "#state/journal.ts";
 import { withoutDepartment } from "../quotas.ts";
 import { misreading, miswriting } from "../wrong-decisions.ts";
 import type { DecideAll } from "./cluster.ts";

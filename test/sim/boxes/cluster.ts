@@ -6,14 +6,14 @@ import {
   type Executor,
   type RevisionChanges,
   StoreUnavailable,
-} from "../../../cluster/index.ts";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Online, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
-import { Fault } from "../../../daemon/runtime/faults.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import type { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Stamp } from "../../../daemon/state/transaction-view.ts";
+} from "#cluster/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Online, ProposalAnswer } from "#offline/cluster-interface.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import type { decideOnKeys } from "#state/decide/on-keys.ts";
+import type { Stamp } from "#state/storage/transaction-view.ts";
 import { type BoxLifetime, type SimTime, wallStart } from "../clock.ts";
 import type { Chance } from "../random.ts";
 import { type DurableKeys, emptyKeys, SimStore } from "../store.ts";

@@ -1,5 +1,5 @@
 // Audits the plan for a cut by the paper that each person got from each outage of a box.
-import type { ReservationId, UserId } from "../../../daemon/domain/ids.ts";
+import type { ReservationId, UserId } from "#domain/ids.ts";
 import { sum } from "../money/audit/observations.ts";
 
 interface CutPrint {

@@ -1,9 +1,9 @@
 // Builds jobs with given sides for the multi-box simulation.
-import { defined } from "../../../daemon/domain/defined.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { BoxId, JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import type { Purse } from "../../../daemon/domain/limits/purse.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Purse } from "#domain/limits/purse.ts";
 import { pages } from "./wallets.ts";
 
 export interface JobOptions {

@@ -1,18 +1,19 @@
 // Audits who pays at several boxes: budgets, the establishment and offered pages. It works out each bill from
 // the plan, the answers and the paper, and imports only types from the product.
-import type { Account } from "../../../daemon/domain/money/account.ts";
-import { type JobId, jobOfCharge, type ReservationId, type UserId } from "../../../daemon/domain/ids.ts";
-import { firstPartOf, restIdOf } from "../../../daemon/domain/jobs/job-parts.ts";
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
-import type { Purse } from "../../../daemon/domain/limits/purse.ts";
-import type { QuotaAccount } from "../../../daemon/domain/limits/quota.ts";
-import type { ReservationAnswer } from "../../../daemon/domain/jobs/reservation.ts";
+
+import { type JobId, jobOfCharge, type ReservationId, type UserId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { firstPartOf, restIdOf } from "#domain/jobs/job-parts.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { QuotaAccount } from "#domain/limits/quota.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { Row } from "#domain/money/ledger.ts";
 import { recordsUnder } from "../auditor.ts";
 import { legOn, sum } from "../money/audit/observations.ts";
 import { costOf } from "../sent.ts";
 import type { DurableKeys } from "../store.ts";
-import type { Member, PayerPlan } from "./payer-plans.ts";
 import { CutAudit } from "./cut-audit.ts";
+import type { Member, PayerPlan } from "./payer-plans.ts";
 
 export interface Document {
   readonly user: UserId;

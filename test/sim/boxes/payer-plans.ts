@@ -1,10 +1,10 @@
 // Who pays in a simulation of several boxes. Each plan has the commands that set it up and, separately, the
 // result that the auditor expects for each person.
-import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { BudgetName, BudgetOwner, PayerSetting, Purse } from "../../../daemon/domain/limits/purse.ts";
-import type { BeyondQuota } from "../../../daemon/domain/limits/quota.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { BudgetName, BudgetOwner, PayerSetting, Purse } from "#domain/limits/purse.ts";
+import type { BeyondQuota } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import type { Command } from "#state/commands.ts";
 
 /** The sides that a quota offers in all, and how many of them may be in colour. */
 export interface OfferedPages {

@@ -2,7 +2,7 @@
 // auditor finds each planted bug in them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isSweep } from "../../runner/sweeps.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { type PayerBugName, payerBugs } from "./bugs.ts";
 import { ClusterSimulation } from "./simulation.ts";
 

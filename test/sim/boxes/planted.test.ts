@@ -1,7 +1,7 @@
 // Tests the cluster simulation: it finds nothing in the correct product, and finds each planted bug.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isSweep } from "../../runner/sweeps.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { type Bug, bugs } from "./bugs.ts";
 import { ClusterSimulation } from "./simulation.ts";
 

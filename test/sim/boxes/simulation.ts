@@ -1,12 +1,12 @@
 // One seeded simulation of a cluster. Users pay, send and print at all boxes while links are cut, boxes
 // crash, messages are lost, delayed and duplicated, and sometimes a disk is copied. Then everything heals,
 // and every cent and sheet must be accounted for.
-import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { Command, Outcome } from "../../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Purse } from "../../../daemon/domain/limits/purse.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
 import { SimTime } from "../clock.ts";
 import { sum } from "../money/audit/observations.ts";
 import { simCapabilities } from "../printer.ts";

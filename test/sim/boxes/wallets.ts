@@ -1,6 +1,6 @@
 // The auditor of the multi-box simulation. It keeps its own records of the payments and the printed paper at
 // all boxes, and checks the invariants of the cluster's state.
-import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
+
 import {
   type CommandId,
   type PriceName,
@@ -9,17 +9,18 @@ import {
   type ReservationId,
   type UserId,
   userAccount,
-} from "../../../daemon/domain/ids.ts";
-import { isMoneyRow, type Row } from "../../../daemon/domain/money/ledger.ts";
-import type { QuotaOwner } from "../../../daemon/domain/limits/quota.ts";
-import { findViolations } from "../../../daemon/state/invariants.ts";
-import { keys, type Prefix, type Records } from "../../../daemon/state/keys.ts";
+} from "#domain/ids.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import { findViolations } from "#state/invariants.ts";
+import { keys, type Prefix, type Records } from "#state/storage/keys.ts";
+import { listSuspenseAlarms } from "#test/daemon/state/money/suspense-rows.ts";
 import { recordsUnder } from "../auditor.ts";
 import { findQuotaMismatches, quotas } from "../quotas.ts";
 import type { DurableKeys } from "../store.ts";
 import { PayerAudit } from "./payer-audit.ts";
 import type { PayerPlan } from "./payer-plans.ts";
-import { listSuspenseAlarms } from "../../daemon/state/money/suspense-rows.ts";
 
 export const hall = "hall" as PrinterName;
 export const pages = "pages" as QueueName;

@@ -3,31 +3,31 @@
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { Readable } from "node:stream";
 import { join } from "node:path";
-import type { CommandId, ScannerName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
-import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { Job } from "../../../daemon/domain/jobs/job.ts";
-import { createPrintService } from "../../../daemon/features/jobs/listeners/ipp-print-adapter.ts";
-import { createLegacyJobs, type LegacyJobs } from "../../../daemon/features/jobs/listeners/lpd-raw-intake.ts";
-import { createUploader } from "../../../daemon/features/jobs/listeners/uploads.ts";
-import { MailedScans } from "../../../daemon/features/scans/mailed-scans.ts";
-import { PersonalScans } from "../../../daemon/features/scans/personal-scans.ts";
-import { ScanBookings } from "../../../daemon/features/scans/scan-charging.ts";
-import { ScanEvidenceLog } from "../../../daemon/features/scans/scan-evidence.ts";
-import { type Scan, ScanStore } from "../../../daemon/features/scans/scan-store.ts";
-import { Scans } from "../../../daemon/features/scans/scans.ts";
-import { mayCallerAccessJob, titleForClients } from "../../../daemon/ipp/server/caller-job-access.ts";
-import type { PrintService } from "../../../daemon/ipp/server/print-service-interface.ts";
-import { Arrivals } from "../../../daemon/printing/jobs/accepted-jobs.ts";
-import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Releases, RunningRelease } from "../../../daemon/printing/jobs/release.ts";
-import { HoldTimes } from "../../../daemon/printing/jobs/held-time-counter.ts";
-import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
-import { identifySender } from "../../../daemon/printing/jobs/job-sender.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { parseReceivedMail } from "../../../daemon/runtime/mail/received/received-mail.ts";
-import { TerminalSessionLog } from "../../../daemon/terminals/terminal-session-log.ts";
+import { Readable } from "node:stream";
+import type { CommandId, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createPrintService } from "#features/jobs/listeners/ipp-print-adapter.ts";
+import { createLegacyJobs, type LegacyJobs } from "#features/jobs/listeners/lpd-raw-intake.ts";
+import { createUploader } from "#features/jobs/listeners/uploads.ts";
+import { MailedScans } from "#features/scans/mailed-scans.ts";
+import { PersonalScans } from "#features/scans/personal-scans.ts";
+import { ScanBookings } from "#features/scans/scan-charging.ts";
+import { ScanEvidenceLog } from "#features/scans/scan-evidence.ts";
+import { type Scan, ScanStore } from "#features/scans/scan-store.ts";
+import { Scans } from "#features/scans/scans.ts";
+import { mayCallerAccessJob, titleForClients } from "#ipp/server/caller-job-access.ts";
+import type { PrintService } from "#ipp/server/print-service-interface.ts";
+import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
+import { createIntake } from "#printing/jobs/intake.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
+import type { Releases, RunningRelease } from "#printing/jobs/release.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { parseReceivedMail } from "#runtime/mail/received/received-mail.ts";
+import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import {
   type ApiAnswer,
   cookieOf,
@@ -36,14 +36,14 @@ import {
   requestApi,
   type ServedBox,
   startTestApi,
-} from "../../daemon/http/api-fixture.ts";
-import { buildDocumentFacts } from "../../daemon/state/school.ts";
-import { fakeBox } from "../../fakes/api-box.ts";
-import { noScans } from "../../fakes/api-scans.ts";
-import { ManualClock } from "../../fakes/clock.ts";
-import { createMachineTime } from "../../fakes/machine-time.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
-import { partial } from "../../fakes/partial.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { buildDocumentFacts } from "#test/daemon/state/school.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { noScans } from "#test/fakes/api/api-scans.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { createMachineTime } from "#test/fakes/machine-time.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
 import { simSpool } from "../spool.ts";
 import { type Copier, managedComputers, namedNat, type Person, terminalServer } from "./school.ts";
 

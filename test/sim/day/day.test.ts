@@ -1,9 +1,9 @@
 // Simulated days at a school: nobody sees the title of, gets, or pays for what is not theirs.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { TerminalName } from "../../../daemon/domain/ids.ts";
-import type { Accounting } from "../../../daemon/accounting.ts";
-import { isSweep } from "../../runner/sweeps.ts";
+import type { Accounting } from "#accounting.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { type PlantedDefect, simulateDay } from "./simulation.ts";
 
 const replayed = process.env["QUOIN_DAY"];

@@ -1,7 +1,7 @@
 // Visits to a copier, whose scans reach the box seconds to an hour later, in any order. People queue, so one
 // session follows another within seconds, and some walk away without signing out.
-import { minuteMs } from "../../../daemon/domain/time-units.ts";
-import { countdownMs, inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { countdownMs, inactivityMs } from "#terminals/states-and-timeouts.ts";
 import type { Day, Visit } from "./day.ts";
 import type { Copier, Person } from "./school.ts";
 

@@ -1,5 +1,5 @@
 // The people, computers and copiers of a simulated day. It is the truth, of which a box sees only a part.
-import { hourMs, minuteMs } from "../../../daemon/domain/time-units.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
 import type { Chance } from "../random.ts";
 
 /** `listed`: the directory tells whose it is. `generic`: any device may send it. `common`: all use it at one computer. */

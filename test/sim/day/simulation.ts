@@ -1,6 +1,6 @@
 // Lets thirty people print and scan for a day, gives out what is left at the desk, and audits the ledger.
 import assert from "node:assert/strict";
-import { hourMs } from "../../../daemon/domain/time-units.ts";
+import { hourMs } from "#domain/time-units.ts";
 import { credit, DayBox, price } from "./box.ts";
 import { Day, type Visit } from "./day.ts";
 import { Page, useComputer, usePrinter } from "./printing.ts";

@@ -1,21 +1,21 @@
 // A customer who types the simulated dealer's contract and invoices into Quoin, knowing only what is on paper.
 import assert from "node:assert/strict";
-import { addDays, addMonths, daysBetween, type Period } from "../../../daemon/domain/calendar.ts";
-import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import { type InvoiceCheck, keepLeaseAccount } from "../../../daemon/domain/printers/lease-account.ts";
-import { computePageCost } from "../../../daemon/domain/printers/lease-cost.ts";
-import { mergeHistories } from "../../../daemon/domain/printers/lease-forecast.ts";
-import { LeaseMeter } from "../../../daemon/domain/printers/lease-meters.ts";
+import { addDays, addMonths, daysBetween, type Period } from "#domain/calendar.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
 import {
   addInvoice,
   type BilledCounter,
   type Invoice as Entry,
   type LeaseTerms,
-} from "../../../daemon/domain/printers/lease.ts";
-import { listMeterSteps, type MeterReading } from "../../../daemon/domain/printers/meter-reading.ts";
-import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { terms as usualTerms } from "../../daemon/features/leases/lease-fixture.ts";
+} from "#domain/printers/lease.ts";
+import { type InvoiceCheck, keepLeaseAccount } from "#domain/printers/lease-account.ts";
+import { computePageCost } from "#domain/printers/lease-cost.ts";
+import { mergeHistories } from "#domain/printers/lease-forecast.ts";
+import { LeaseMeter } from "#domain/printers/lease-meters.ts";
+import { listMeterSteps, type MeterReading } from "#domain/printers/meter-reading.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { terms as usualTerms } from "#test/daemon/features/leases/lease-fixture.ts";
 import {
   type Contract,
   type Day,

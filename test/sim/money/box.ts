@@ -1,20 +1,21 @@
 // A box in the money simulation, which persists across its own restarts. It runs the production journal,
 // `daemon/offline/` and accounting code on a simulated disk and network link.
-import { defaultConfig } from "../../../config/index.ts";
-import { type Accounting, BoxAccounting } from "../../../daemon/accounting.ts";
-import type { BoxId, UserId } from "../../../daemon/domain/ids.ts";
-import type { CopierPoint } from "../../../daemon/features/copiers/copier-controller.ts";
-import type { OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
-import { Offline } from "../../../daemon/offline/command-router.ts";
-import { Holdings } from "../../../daemon/offline/holdings.ts";
-import { Journal } from "../../../daemon/offline/journal.ts";
-import { offlinePolicy } from "../../../daemon/offline/overdraft-policy.ts";
-import { PendingPayments } from "../../../daemon/offline/pending-payments.ts";
-import { ReceiptNumbers } from "../../../daemon/offline/receipt-numbers.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import type { Log } from "../../../daemon/runtime/log.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import type { JournalFact } from "../../../daemon/state/journal.ts";
+
+import { type Accounting, BoxAccounting } from "#accounting.ts";
+import { defaultConfig } from "#config/index.ts";
+import type { BoxId, UserId } from "#domain/ids.ts";
+import type { CopierPoint } from "#features/copiers/copier-controller.ts";
+import type { OnlinePayments } from "#features/payments/online-payments.ts";
+import { Offline } from "#offline/command-router.ts";
+import { Holdings } from "#offline/holdings.ts";
+import { Journal } from "#offline/journal.ts";
+import { offlinePolicy } from "#offline/overdraft-policy.ts";
+import { PendingPayments } from "#offline/pending-payments.ts";
+import { ReceiptNumbers } from "#offline/receipt-numbers.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import type { JournalFact } from "#state/journal.ts";
 import type { Link } from "../boxes/cluster.ts";
 import { SimCopy, type SimReader } from "../boxes/copy.ts";
 import { SimDisk, type Step } from "../boxes/disk.ts";

@@ -1,6 +1,6 @@
 // Planted bugs, at least one for each rule that the money auditor checks. Each bug alters what one kind of
 // command reads or writes.
-import { refuse } from "../../../daemon/domain/refusal.ts";
+import { refuse } from "#domain/refusal.ts";
 import { type Fields, forgetting, misreading, miswriting, type Plant, parse } from "../wrong-decisions.ts";
 import { dayMs } from "./audit/calendar.ts";
 import type { Rule } from "./audit/observations.ts";

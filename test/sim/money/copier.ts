@@ -1,19 +1,19 @@
 // The copier beside a simulated box. The production controller reads its counters, locks it if it has a lock, and
 // books its pages. The auditor is told of each side as it comes out.
-import type { Accounting } from "../../../daemon/accounting.ts";
-import type { AccountId, BoxId, CopierName } from "../../../daemon/domain/ids.ts";
-import { payingAccount } from "../../../daemon/domain/limits/purse.ts";
-import type { Copier, CopierFunction } from "../../../daemon/domain/printers/copier.ts";
-import { sumBy } from "../../../daemon/domain/sum.ts";
-import { priceUnbookedPages } from "../../../daemon/features/copiers/allowed-functions.ts";
-import { CopierPoint, type CopierPointParts } from "../../../daemon/features/copiers/copier-controller.ts";
-import type { CopierRecord } from "../../../daemon/features/copiers/copier-state-file.ts";
-import { areCountsEqual } from "../../../daemon/features/copiers/counts.ts";
-import type { CopierMeter } from "../../../daemon/features/copiers/meters/meter-interface.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { toTermsQuery } from "../../../daemon/features/copiers/session-standing.ts";
-import type { CopiedSide } from "./audit/observations.ts";
+import type { Accounting } from "#accounting.ts";
+import type { AccountId, BoxId, CopierName } from "#domain/ids.ts";
+import { payingAccount } from "#domain/limits/purse.ts";
+import type { Copier, CopierFunction } from "#domain/printers/copier.ts";
+import { sumBy } from "#domain/sum.ts";
+import { priceUnbookedPages } from "#features/copiers/allowed-functions.ts";
+import { CopierPoint, type CopierPointParts } from "#features/copiers/copier-controller.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import { areCountsEqual } from "#features/copiers/counts.ts";
+import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
+import { toTermsQuery } from "#features/copiers/session-standing.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
 import type { BoxLifetime } from "../clock.ts";
+import type { CopiedSide } from "./audit/observations.ts";
 import type { World } from "./world.ts";
 
 export const counterLagMs = 1_000;

@@ -1,6 +1,6 @@
 // Counts how often each kind of event occurred in the simulations. If an event never occurs, the rules about
 // it are not tested.
-import type { Row } from "../../../daemon/domain/money/ledger.ts";
+import type { Row } from "#domain/money/ledger.ts";
 import { type Booking, creditIn, firstPartOf, legOn } from "./audit/observations.ts";
 
 /**

@@ -1,10 +1,11 @@
 // The money simulation's ledger: the rows of each commit in order, each with the command that wrote it.
-import type { RevisionChanges } from "../../../cluster/index.ts";
-import { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import type { CommandId } from "../../../daemon/domain/ids.ts";
-import type { MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
-import type { RecordParts } from "../../../daemon/features/payments/payment-records.ts";
-import type { EarlierRows } from "../../../daemon/state/transaction-view.ts";
+
+import { BooksFile } from "#books/ledger-database.ts";
+import type { RevisionChanges } from "#cluster/index.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { MoneyRow, Row } from "#domain/money/ledger.ts";
+import type { RecordParts } from "#features/payments/payment-records.ts";
+import type { EarlierRows } from "#state/storage/transaction-view.ts";
 import type { DecideAll } from "../boxes/cluster.ts";
 import type { Booking } from "./audit/observations.ts";
 

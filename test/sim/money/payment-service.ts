@@ -1,7 +1,7 @@
 // Runs the production online payment service on a simulated box's disk, clock and link to the voters.
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { DurableFolder } from "../../../daemon/features/payments/folder.ts";
-import { type CallVoter, OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { DurableFolder } from "#features/payments/folder.ts";
+import { type CallVoter, OnlinePayments } from "#features/payments/online-payments.ts";
 import type { Link } from "../boxes/cluster.ts";
 import type { Step } from "../boxes/disk.ts";
 import type { BoxLifetime } from "../clock.ts";
@@ -69,7 +69,7 @@ export function startPayments(site: PaymentWorld, box: PaymentHost, parts: Servi
     box: box.id,
     data: "data",
     config: { currency: "EUR" },
-    secrets: { seal: (text) => text, unseal: (text) => text },
+    secrets: { encrypt: (text) => text, decrypt: (text) => text },
     http: site.provider.clientOf(parts.clock),
     random: { bytes: (length) => Uint8Array.from({ length }, () => site.chance.below(256)) },
   });

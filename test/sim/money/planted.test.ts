@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isSweep } from "../../runner/sweeps.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { rules } from "./audit/observations.ts";
 import { type MoneyBug, moneyBugs } from "./bugs.ts";
 import { EventCounts } from "./events.ts";

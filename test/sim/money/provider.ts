@@ -1,11 +1,11 @@
 // The money simulation's payment provider: the simulated Stripe, called in-process, with a record of all its
 // notifications.
-import type { ProviderPayment, ProviderServer } from "../../../daemon/demo/payments/provider-server.ts";
-import { StripeApi, signEvent } from "../../../daemon/demo/payments/stripe-server.ts";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { PaymentNotification } from "../../../daemon/features/payments/provider-interface.ts";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
-import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
+import type { ProviderPayment, ProviderServer } from "#demo/payments/provider-server.ts";
+import { StripeApi, signEvent } from "#demo/payments/stripe-server.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { PaymentNotification } from "#features/payments/provider-interface.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
 import { dayMs } from "./audit/calendar.ts";
 import { sum } from "./audit/observations.ts";
 import type { World } from "./world.ts";

@@ -1,15 +1,12 @@
 // Reads the sums of a period with the queries that the product's reports, pages and statements use.
-import { readBudgetUse } from "../../../daemon/books/budget-use.ts";
-import { listBudgetLines } from "../../../daemon/books/cost-queries.ts";
-import type { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import { sumTakings } from "../../../daemon/books/period-totals.ts";
-import {
-  computeReport,
-  computeTransactionsReport,
-  toRowRange,
-} from "../../../daemon/books/report-queries.ts";
-import { listSuspendedRows } from "../../../daemon/books/suspense.ts";
-import type { AccountId } from "../../../daemon/domain/ids.ts";
+
+import type { BooksFile } from "#books/ledger-database.ts";
+import { readBudgetUse } from "#books/reports/budget-use.ts";
+import { listBudgetLines } from "#books/reports/cost-queries.ts";
+import { sumTakings } from "#books/reports/period-totals.ts";
+import { computeReport, computeTransactionsReport, toRowRange } from "#books/reports/report-queries.ts";
+import { listSuspendedRows } from "#books/searches/suspense.ts";
+import type { AccountId } from "#domain/ids.ts";
 import type { Period } from "./audit/calendar.ts";
 import type { Reports } from "./audit/observations.ts";
 

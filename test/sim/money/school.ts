@@ -1,9 +1,9 @@
 // The school that every money simulation starts with: its people, prices, printer, tills and print room.
-import { stripeKey, stripeWebhookSecret } from "../../../daemon/demo/payments/stripe-server.ts";
-import type { BoxId, ContractName, PriceName, TillName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money/money.ts";
-import type { BudgetOwner, Purse } from "../../../daemon/domain/limits/purse.ts";
-import type { Command } from "../../../daemon/state/commands.ts";
+import { stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { BoxId, ContractName, PriceName, TillName, UserId } from "#domain/ids.ts";
+import type { BudgetOwner, Purse } from "#domain/limits/purse.ts";
+import { money } from "#domain/money/money.ts";
+import type { Command } from "#state/commands.ts";
 import { hall, pages } from "../boxes/wallets.ts";
 import type { Chance } from "../random.ts";
 

@@ -1,9 +1,9 @@
 // One seeded simulation of a school's money. On each simulated working day, people pay, print, copy and change
 // groups while network links are cut and boxes crash. Days to months pass between two working days. The
 // auditor observes everything, and queries the product whenever all boxes are connected.
-import { readClosedMonth } from "../../../daemon/books/closed-months.ts";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
+import { readClosedMonth } from "#books/closed-months.ts";
+import type { UserId } from "#domain/ids.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
 import type { Action, Scene } from "./actions/action.ts";
 import { copyingActions, spendTwice } from "./actions/copying.ts";
 import { creditActions, setGrantPlan, setVat, transfer } from "./actions/credit.ts";

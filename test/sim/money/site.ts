@@ -1,12 +1,13 @@
 // A simulated site: one store with its ledger, three boxes on unreliable links, and an office that changes
 // settings and reads the ledger.
-import type { RevisionChanges } from "../../../cluster/index.ts";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
-import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
-import type { Clock } from "../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+
+import { BoxAccounting } from "#accounting.ts";
+import type { RevisionChanges } from "#cluster/index.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
 import { type DecideAll, SimCluster } from "../boxes/cluster.ts";
 import { clockOf, SimTime } from "../clock.ts";
 import { Chance } from "../random.ts";

@@ -1,12 +1,13 @@
 // Runs the boxes' periodic background work, once at the start and once at the end of each simulated day.
-import { isPeriodOver } from "../../../daemon/domain/money/till-bookkeeping.ts";
-import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
-import { closeEndedUsersOnce } from "../../../daemon/features/people/account-closing.ts";
+
+import { finishAtOnce } from "#domain/long-work.ts";
+import { isPeriodOver } from "#domain/money/till-bookkeeping.ts";
+import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";
 import { admin } from "./school.ts";
 import type { Site } from "./site.ts";
-import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
 
 /**
  * Runs the periodic housekeeping. It processes payment notifications, closes expired accounts (such as

@@ -1,6 +1,6 @@
 // The parts of a simulated site that its boxes and its provider share.
-import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
 import type { DecideAll, SimCluster } from "../boxes/cluster.ts";
 import type { SimTime } from "../clock.ts";
 import type { Chance } from "../random.ts";

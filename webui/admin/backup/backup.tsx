@@ -2,23 +2,23 @@
 import { Alert, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
-import { minLengthOf } from "../../shared/limits.ts";
-import { StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import { useSearchParams } from "wouter";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { downloadBlob, fetchFile } from "#shared/download.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
+import { minLengthOf } from "#shared/limits.ts";
+import { LinkButton } from "#shared/links.tsx";
 import { aboutQuery } from "../diagnosis/queries.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
+import { restoreUrl } from "../parts/urls.ts";
 import { NightlyBackup } from "./nightly-backup.tsx";
 import { RestoreSection } from "./restore.tsx";
-import { useSearchParams } from "wouter";
-import { restoreUrl } from "../parts/urls.ts";
-import { SentenceList } from "../parts/sentence-list.tsx";
-import { LinkButton } from "../../shared/links.tsx";
 
 export function BackupPage() {
   const { say } = useWords();

@@ -2,16 +2,16 @@
 import { Alert, Code, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useState } from "react";
-import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
-import { maximumOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { NightlyBackupView } from "#features/backup/routes/nightly-backup.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint, LoadError, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { maximumOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 
 /** Polling interval while a backup is running. */
 const refreshMs = 3_000;

@@ -1,6 +1,6 @@
 // Console pages for backups.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 import { restoreUrl } from "../parts/urls.ts";
 
 export const backupPages: readonly ConsolePage[] = [

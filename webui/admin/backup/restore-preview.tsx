@@ -1,17 +1,17 @@
 // Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
 // confirms the restore with a name and a password.
 import { Stack, Text } from "@mantine/core";
-import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
-import { formatMoney } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { RestoreView } from "#features/backup/routes/restore.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { Fingerprint } from "#shared/fingerprint.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert } from "#shared/layout/states.tsx";
+import { formatMoney } from "#words/format.ts";
 import { Facts } from "../parts/facts.tsx";
-import { ErrorAlert } from "../../shared/states.tsx";
-import { SentenceList } from "../parts/sentence-list.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 interface Props {
   readonly backup: RestoreView;

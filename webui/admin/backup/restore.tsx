@@ -2,20 +2,20 @@
 import { Alert, Button, Group, Progress, Text } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl, UnreachableError } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
-import { HelpLink } from "../../shared/help.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { sendFile } from "../../shared/send-file.ts";
-import { ErrorAlert, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { useRestarting } from "../parts/restart.tsx";
-import { Section } from "../parts/section.tsx";
-import { BackupPreview } from "./restore-preview.tsx";
 import { useSearchParams } from "wouter";
-import { FileField } from "../parts/file-inputs.tsx";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl, UnreachableError } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, PasswordField, SubmitButton } from "#shared/forms/form.tsx";
+import { HelpLink } from "#shared/help.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { sendFile } from "#shared/send-file.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { FileField } from "../parts/inputs/file-inputs.tsx";
+import { useRestarting } from "../parts/settings/restart.tsx";
+import { BackupPreview } from "./restore-preview.tsx";
 
 export function RestoreSection() {
   const { say } = useWords();

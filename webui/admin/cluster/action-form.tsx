@@ -2,11 +2,11 @@
 // with its own URL, even on phones.
 import { Button, Text } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import type { Action } from "../../shared/actions.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { SentenceList } from "../parts/sentence-list.tsx";
+import type { ClusterBoxView } from "#features/cluster/routes.ts";
+import type { Action } from "#shared/actions.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 export interface Explanation {
   readonly what: readonly string[];

@@ -1,5 +1,5 @@
 // Props shared by the forms for actions on a box.
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import type { ClusterView } from "#features/cluster/routes.ts";
 
 /** A restart of this box that the page is waiting for. `since` is the box's start time before the restart. */
 export interface PendingRestart {

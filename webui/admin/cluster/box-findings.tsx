@@ -1,11 +1,11 @@
 // Lists the problems and the advice that concern one box, on that box's page.
 import { List } from "@mantine/core";
-import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
+import type { ClusterBoxView } from "#features/cluster/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { slowPollMs } from "../parts/queries.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 export function BoxFindings({ box }: { readonly box: ClusterBoxView }) {
   const { say } = useWords();

@@ -1,8 +1,8 @@
 // Drawer with the form of one action on a box or on the cluster.
 import type { ReactNode } from "react";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
 import type { BoxActionProps, PendingRestart } from "./action-props.ts";
 import { ConfirmedActionForm } from "./confirmed-actions.tsx";
 import { GoOnAloneForm } from "./go-on-alone.tsx";

@@ -1,15 +1,16 @@
 // Timeline of the events and changes of one box, newest first.
-import { useQuery } from "@tanstack/react-query";
-import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
+
 import { IconServer2 } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import type { ClusterBoxView } from "#features/cluster/routes.ts";
+import type { StatusView } from "#features/diagnosis/routes/status.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
-import { describeStoredReason } from "../../../daemon/words/stored-reason.ts";
 import { clusterQuery } from "./queries.ts";
 
 interface Props {

@@ -1,26 +1,26 @@
 // Page of the boxes in the cluster: a status summary, the list, and the actions on the whole cluster.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { AddButton } from "../../shared/buttons.tsx";
-import { PendingPage } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import { Redirect, useSearchParams } from "wouter";
+import type { ClusterView } from "#features/cluster/routes.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { PendingPage } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { BoxPanel } from "./box-panel.tsx";
+import { CutPlanSection } from "./cut-plan.tsx";
 import { BoxList } from "./list.tsx";
 import { PrecautionsCard } from "./precautions.tsx";
 import { clusterQuery } from "./queries.ts";
 import { RecoverySection } from "./recovery.tsx";
+import { useRestartNotice } from "./restart-notice.tsx";
 import { BoxSearchSection } from "./search.tsx";
 import { recordUrlOf, useBoxSelection } from "./selection.ts";
-import { ClusterSummary } from "./summary.tsx";
-import { Redirect, useSearchParams } from "wouter";
-import { useRestartNotice } from "./restart-notice.tsx";
-import { CutPlanSection } from "./cut-plan.tsx";
 import { countVoters, isMember, mayManageBoxes } from "./status.ts";
-import { Allowed } from "../parts/permissions.tsx";
-import { LinkButton } from "../../shared/links.tsx";
+import { ClusterSummary } from "./summary.tsx";
 
 export function BoxesPage() {
   const { say } = useWords();

@@ -1,12 +1,12 @@
 // The actions on a box that need only a confirmation: what each says and sends, and the form for all of them.
 import { useState } from "react";
 import { useLocation } from "wouter";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction, useToast } from "../../shared/actions.ts";
-import { callApi, Problem } from "../../shared/api.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
+import { useAction, useToast } from "#shared/actions.ts";
+import { callApi, Problem } from "#shared/api.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { boxUrl } from "../parts/urls.ts";
 import { BoxActionForm, type Explanation } from "./action-form.tsx";
 import type { BoxActionProps, PendingRestart } from "./action-props.ts";

@@ -2,14 +2,14 @@
 import { Button, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { type Bound, Form, FormFoot } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { type Bound, Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { cutPlanQuery } from "./queries.ts";
 
 /** With `box`, shows only that box's figures. */

@@ -1,9 +1,9 @@
 // Form that makes this box the only voter, for good. An observer asks for a proof that is written on no box.
-import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { PasswordField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ClusterBoxView } from "#features/cluster/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { PasswordField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
 

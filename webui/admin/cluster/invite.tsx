@@ -2,18 +2,18 @@
 // join tokens. Each token can be revoked.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { toCsv } from "../../shared/csv.ts";
-import { toFileName } from "../../../daemon/words/file-name.ts";
-import { downloadCsv } from "../../shared/download.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { uploadList } from "../parts/list-upload.tsx";
-import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
-import { Section } from "../parts/section.tsx";
-import { UploadButton } from "../parts/file-inputs.tsx";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { downloadCsv } from "#shared/download.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { toCsv } from "#shared/tables/csv.ts";
+import { toFileName } from "#words/file-name.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { UploadButton } from "../parts/inputs/file-inputs.tsx";
+import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { uploadList } from "../parts/lists/list-upload.tsx";
 
 type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
 

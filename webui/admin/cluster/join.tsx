@@ -1,7 +1,7 @@
 // Form that joins this box to a cluster with a pasted token, as a new box or as one that was shut out.
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
 import { extractToken, TokenField } from "./token-field.tsx";

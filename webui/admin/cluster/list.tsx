@@ -1,11 +1,11 @@
 // List of boxes: this one first, then by name; removed ones only on request.
 import { Text } from "@mantine/core";
 import { useState } from "react";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
 import classes from "./boxes.module.css";
 import { recordUrlOf } from "./selection.ts";
 import { boxStatusKeyOf, boxStatusOf, boxToneOf, isMember } from "./status.ts";

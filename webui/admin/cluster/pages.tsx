@@ -1,6 +1,6 @@
 // Console pages for the cluster.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 import { boxUrl } from "../parts/urls.ts";
 
 export const boxRecords: readonly RecordPage[] = [

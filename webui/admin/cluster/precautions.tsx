@@ -3,14 +3,14 @@
 import { Button, Card, Stack, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { PageLink } from "../../shared/links.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ClusterView } from "#features/cluster/routes.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { PlanAmount } from "./cut-plan.tsx";
 import { cutPlanQuery } from "./queries.ts";
 

@@ -1,5 +1,5 @@
 // Queries about the cluster.
-import { apiQuery } from "../../shared/queries.ts";
+import { apiQuery } from "#shared/queries.ts";
 
 /** Polling interval for the boxes' replication progress, which has no live events. */
 const clusterPollMs = 3_000;

@@ -1,9 +1,9 @@
 // Remedies for a box that cannot continue without an administrator. The box has halted, or has lost
 // contact with the other voting boxes of its cluster, or was removed from its cluster.
 import { Button, Group, Text } from "@mantine/core";
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { ClusterView } from "#features/cluster/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { type BoxAction, useBoxSelection } from "./selection.ts";
 
 type Remedy = Extract<BoxAction, "resume" | "recover" | "return">;

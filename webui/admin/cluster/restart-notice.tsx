@@ -2,8 +2,8 @@
 import { Alert } from "@mantine/core";
 import { IconRefresh } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
-import { callApi, Problem } from "../../shared/api.ts";
-import { useWords } from "../../shared/words.tsx";
+import { callApi, Problem } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import type { PendingRestart } from "./action-props.ts";
 import { pollUntil } from "./restart-wait.ts";
 

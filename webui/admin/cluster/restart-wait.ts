@@ -1,5 +1,5 @@
 // Waits for a restarting box.
-import { UnreachableError } from "../../shared/api.ts";
+import { UnreachableError } from "#shared/api.ts";
 
 const pollMs = 500;
 /** Five minutes, for a box that first copies a large cluster's data. */

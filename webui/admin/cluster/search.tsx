@@ -1,11 +1,11 @@
 // Finds the boxes that got new addresses. Shown while a box does not answer.
 import { Text } from "@mantine/core";
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { ClusterView } from "#features/cluster/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Section } from "../parts/frame/section.tsx";
 
 export function BoxSearchSection({ cluster }: { readonly cluster: ClusterView }) {
   const { say, labelled } = useWords();

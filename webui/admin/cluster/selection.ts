@@ -1,6 +1,6 @@
 // Keeps the open action on a box or on the cluster in the URL.
 import { useSearchParams } from "wouter";
-import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
 import { boxUrl } from "../parts/urls.ts";
 
 const boxActions = [

@@ -1,9 +1,9 @@
 // The site at which a box stands: its field, and the move to another.
 import { Autocomplete, type AutocompleteProps } from "@mantine/core";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { callApi } from "../../shared/api.ts";
-import type { Bound } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
+import { callApi } from "#shared/api.ts";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
 import { saveUnit } from "../parts/unit-kinds.ts";
 
 const allSites = { query: { limit: 1_000 } };

@@ -1,8 +1,8 @@
 // Helpers that derive and describe the status of a box and of its cluster.
-import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import type { Key } from "../../../daemon/words/index.ts";
-import type { Tone } from "../../shared/theme.ts";
-import type { Words } from "../../shared/words.tsx";
+import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import type { Key } from "#words/index.ts";
 
 type BoxStatus = "reached" | "silent" | "removed" | "waiting" | "cut-off" | "shut-out";
 

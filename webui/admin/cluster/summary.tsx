@@ -1,10 +1,10 @@
 // Cluster status card: what works at this box now, and what is pending.
 import { Card, Group, Text } from "@mantine/core";
-import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { Hint, toneIcons } from "../../shared/states.tsx";
-import { type Tone, toneColor } from "../../shared/theme.ts";
-import { useWords } from "../../shared/words.tsx";
-import { PageLink } from "../../shared/links.tsx";
+import type { ClusterView } from "#features/cluster/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, toneIcons } from "#shared/layout/states.tsx";
+import { type Tone, toneColor } from "#shared/layout/theme.ts";
+import { PageLink } from "#shared/links.tsx";
 
 const findingTones = { needs: "needs", advice: "waiting", none: "ready" } as const;
 

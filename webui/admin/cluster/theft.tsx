@@ -1,12 +1,12 @@
 // Asks whether a box that is gone was stolen, and lists what a thief has of it and what to change.
 import { List, Radio, Stack, Text } from "@mantine/core";
-import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { PageLink } from "../../shared/links.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { SentenceList } from "../parts/sentence-list.tsx";
-import { findSettingGroup } from "../parts/setting-groups.ts";
+import type { ClusterBoxView } from "#features/cluster/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
+import { findSettingGroup } from "../parts/settings/setting-groups.ts";
 import { printerUrl, settingUrl, sourceUrl } from "../parts/urls.ts";
 
 type SecretKind = NonNullable<ClusterBoxView["contents"]>["secrets"][number]["kind"];

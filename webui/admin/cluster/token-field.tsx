@@ -1,7 +1,7 @@
 // Field into which a join token is pasted.
 import type { ComponentProps } from "react";
-import { verbatim } from "../../shared/form.tsx";
-import { TextareaField } from "../parts/textarea-field.tsx";
+import { verbatim } from "#shared/forms/form.tsx";
+import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 
 /** Extracts the token from pasted text, even from the whole join command or from a mail that wrapped the line. */
 export const extractToken = (text: string): string =>

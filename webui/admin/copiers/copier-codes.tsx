@@ -3,16 +3,16 @@
 import { Alert, Button, FileButton, Group, Stack, Text } from "@mantine/core";
 import { IconFileUpload } from "@tabler/icons-react";
 import { useRef } from "react";
-import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { DownloadLink } from "../../shared/buttons.tsx";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { uploadList } from "../parts/list-upload.tsx";
-import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import type { CopierView } from "#features/copiers/routes.ts";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { DownloadLink } from "#shared/buttons.tsx";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
+import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { uploadList } from "../parts/lists/list-upload.tsx";
 
 /** At most this many codes are listed by name; the rest are only counted. */
 const maxListed = 5;

@@ -1,8 +1,8 @@
 // Shows which features (colour, paper sizes, scans…) a copier's page counters can tell apart, how that is
 // known for each feature, and for which features it is unknown.
 import { Stack, Text } from "@mantine/core";
-import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { CopierView } from "#features/copiers/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
 type Feature = keyof CopierView["counters"];

@@ -1,24 +1,24 @@
 // Form for a copier: where it is and how its pages are counted. The box queries the machine to suggest a
 // manufacturer profile.
 import { Group } from "@mantine/core";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { FormFoot, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
-import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { LongSelect } from "../../shared/long-select.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { CopierView } from "#features/copiers/routes.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { FormFoot, TextField } from "#shared/forms/form.tsx";
+import { LongSelect } from "#shared/forms/long-select.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { NameInput } from "../parts/name-input.tsx";
+import { NameInput } from "../parts/inputs/name-input.tsx";
+import { useIsInReach } from "../parts/permissions.tsx";
 import { terminalsQuery, usePrinters } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
 import { copiersQuery } from "./queries.ts";
-import { useIsInReach } from "../parts/permissions.tsx";
 
 interface Props {
   readonly copier?: CopierView;

@@ -1,17 +1,17 @@
 // Sign-in on a copier's own panel: turns it on, shows what to type into the copier, and tests it.
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { CopierView, PanelView } from "../../../daemon/features/copiers/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { CopierView, PanelView } from "#features/copiers/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 const makeTitles: Readonly<Record<Exclude<PanelView["make"], "other">, string>> = {
   canon: "Canon",

@@ -2,9 +2,9 @@
 // price.
 import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { PriceView } from "#features/printers/routes/prices.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { copiersQuery } from "./queries.ts";
 
 type Prices = PriceView["copier"];

@@ -1,20 +1,20 @@
 // A copier's state, trials, counters and form. It is a tab of its printer's record, or else a drawer.
 import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { SiteCopier } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { controlKeyOf } from "../../../daemon/words/copier-trial.ts";
-import { PendingPage, StatusBadge } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { SiteCopier } from "#features/terminals/routes/site-devices.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { controlKeyOf } from "#words/printing/copier-trial.ts";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Allowed, UnlessShared } from "../parts/permissions.tsx";
+import { RecordingButton } from "../parts/recording.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";
 import { CopierForm } from "./copier-form.tsx";
 import { CopierPanel } from "./copier-panel.tsx";
 import { CopierTrial } from "./copier-trial.tsx";
 import { copiersQuery } from "./queries.ts";
-import { RecordingButton } from "../parts/recording.tsx";
 
 export function describeCopier({ say }: Words, { state }: SiteCopier): { tone: Tone; label: string } {
   if (state === "unknown") return { tone: state, label: say("device.unknown") };

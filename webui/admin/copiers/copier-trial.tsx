@@ -2,17 +2,17 @@
 // what was counted. The last step tests that the copier can be locked.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useEffect } from "react";
-import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
+import type { CopierView } from "#features/copiers/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import {
   type ComparedPart,
   comparedParts,
   describeTrial,
   hasColorLock,
   listFurtherParts,
-} from "../../../daemon/words/copier-trial.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+} from "#words/printing/copier-trial.ts";
 
 type Part = ComparedPart | "stopped" | "stopped-color";
 

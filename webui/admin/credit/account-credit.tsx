@@ -1,16 +1,16 @@
 // Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
 // recorded in the ledger.
 import { Text } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { LastDayInput } from "../parts/credit-origin.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 export interface CreditAct {
   readonly kind: "top-up" | "grant" | "adjustment";

@@ -1,15 +1,15 @@
 // Lists the ledger rows that were written wrongly, with a button that appends entries to correct them.
 import { Group, Text } from "@mantine/core";
-import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { MistakeView } from "#features/credit/routes/book-mistakes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 
 const pageSize = 1_000;
 

@@ -1,15 +1,15 @@
 // Ledger page: verifies the ledger, and shows the entries of one user or of all.
 import { Box, Button, Group, Progress, Stack, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
-import { useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { Verdict } from "../parts/marks.tsx";
-import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { LedgerMistakes } from "./book-mistakes.tsx";
 import { LedgerSearch } from "./entries.tsx";

@@ -1,18 +1,18 @@
 // The pages on which the accountant settles open balances: what people owe, and what is owed to those who left.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { DebtorView } from "../../../daemon/features/credit/routes/debts.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import type { Body } from "../../shared/api.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { type Column, DataTable, type TableProps } from "../../shared/table.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { DebtorView } from "#features/credit/routes/debts.ts";
+import { useApiAction } from "#shared/actions.ts";
+import type { Body } from "#shared/api.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { type Bound, Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable, type TableProps } from "#shared/tables/table.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
 
 const maxSettled = maxItemsOf("POST /api/v1/debts/settlements", "people");
 

@@ -1,22 +1,22 @@
 // Page of users' refund requests. Each is granted or refused with a reply that the user sees.
 import { Button, Group, NumberInput, Stack } from "@mantine/core";
-import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { useApi } from "../../shared/queries.ts";
 import { useMemo } from "react";
-import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
-import { describeDecision, isGranted } from "../../../daemon/words/refunds.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
+import type { RefundRequestView } from "#features/credit/routes/refund-requests.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { describeDecision, isGranted } from "#words/money/refunds.ts";
 import { Facts } from "../parts/facts.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 export function RefundRequestsPage() {
   const { say } = useWords();

@@ -1,14 +1,14 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
 import { Text } from "@mantine/core";
-import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
-import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { StatementRow } from "#features/credit/routes/ledger.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { nameActor } from "#words/actors.ts";
+import { movementLabelOf } from "#words/money/movement-label.ts";
 import { endedJobUrl } from "../parts/urls.ts";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 const maxRows = 1000;
 

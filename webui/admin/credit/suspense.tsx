@@ -1,18 +1,18 @@
 // Page of the suspense account. The administrator books each row to its payer, or writes it off.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { useApiAction } from "../../shared/actions.ts";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
-import { ReasonForm } from "../parts/reason-form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { SuspendedRowView } from "#features/credit/routes/suspense.ts";
+import { useApiAction } from "#shared/actions.ts";
+import type { Body } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { EmptyState } from "#shared/layout/empty.tsx";
+import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { ReasonForm } from "../parts/inputs/reason-form.tsx";
 import { accountUrl } from "../parts/urls.ts";
-import type { SuspendedRowView } from "../../../daemon/features/credit/routes/suspense.ts";
-import type { Body } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { EmptyState } from "../../shared/empty.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 const clearingRoute = "POST /api/v1/ledger/suspense/clearings";
 

@@ -1,13 +1,13 @@
 // VAT page: the totals of a year's receipts, month by month.
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
-import { formatPercent } from "../../../daemon/words/format.ts";
-import { useApi } from "../../shared/queries.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { VatMonthView } from "#features/credit/routes/receipts.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { formatPercent } from "#words/format.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
 
 /** Number of years offered, which is how long ledgers are kept. */
 const yearCount = 10;

@@ -1,19 +1,19 @@
 // The drawers over the table of places: the forms that add a device, and the records that have no page.
 import { Stack } from "@mantine/core";
 import { Redirect, useLocation, useSearchParams } from "wouter";
-import type { DevicePlace } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { DevicePlace } from "#features/terminals/routes/site-devices.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { CopierForm } from "../copiers/copier-form.tsx";
 import { CopierRecord } from "../copiers/copier-record.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
+import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { Allowed, UnlessShared } from "../parts/permissions.tsx";
 import { printerUrl } from "../parts/urls.ts";
-import { PrinterForm } from "../printers/printer-form.tsx";
+import { PrinterForm } from "../printers/printer/printer-form.tsx";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { DeviceRecord, TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 export function DeviceDrawers({ places }: { readonly places: readonly DevicePlace[] }) {
   const { say } = useWords();

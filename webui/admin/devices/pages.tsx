@@ -1,6 +1,6 @@
 // The console's page of all devices.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 import { copierUrl, terminalUrl } from "../parts/urls.ts";
 
 export const devicePages: readonly ConsolePage[] = [

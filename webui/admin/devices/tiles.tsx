@@ -1,18 +1,18 @@
 // A device in the table of places: its drawing, its name and its state.
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import type { DevicePlace } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { nameDevice } from "../../../daemon/words/device-names.ts";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import type { DevicePlace } from "#features/terminals/routes/site-devices.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { nameDevice } from "#words/printing/device-names.ts";
 import { describeCopier } from "../copiers/copier-record.tsx";
-import { useAside } from "../parts/drawer.tsx";
+import { useAside } from "../parts/frame/drawer.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { boxUrl, printerUrl } from "../parts/urls.ts";
-import { DeviceDrawing, PrinterDrawing } from "../printers/printer-drawing.tsx";
-import { describePrinter } from "../printers/printer-state.tsx";
+import { DeviceDrawing, PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
+import { describePrinter } from "../printers/printer/printer-state.tsx";
 import { describeDevice, paymentKinds } from "../terminals/device-names.ts";
 import classes from "./tiles.module.css";
 

@@ -2,15 +2,15 @@
 import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { AboutView, PackageView } from "../../../daemon/features/diagnosis/routes/about.ts";
-import { formatDuration } from "../../../daemon/words/format.ts";
-import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { AboutView, PackageView } from "#features/diagnosis/routes/about.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { formatDuration } from "#words/format.ts";
 import { Facts } from "../parts/facts.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { aboutQuery } from "./queries.ts";
 
 export function AboutPage() {

@@ -1,7 +1,7 @@
 // Shows in plain words whether the box is working, with its detailed status figures.
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { StatusView } from "#features/diagnosis/routes/status.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
 
 /** Shows the condition of the box. */

@@ -1,13 +1,13 @@
 // Saves all matching log lines as a CSV or text file.
 import { Button, Group } from "@mantine/core";
-import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl, fetchFromBox, readApiResponse } from "../../shared/api.ts";
-import { toCsv } from "../../shared/csv.ts";
-import { toFileName } from "../../../daemon/words/file-name.ts";
-import { downloadBlob, downloadCsv } from "../../shared/download.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { LogLine } from "#features/diagnosis/routes/log.ts";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl, fetchFromBox, readApiResponse } from "#shared/api.ts";
+import { downloadBlob, downloadCsv } from "#shared/download.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { toCsv } from "#shared/tables/csv.ts";
+import { toFileName } from "#words/file-name.ts";
 
 /** Filter for log lines. `since` and `before` are in ms since 1970. */
 export interface LogFilter {

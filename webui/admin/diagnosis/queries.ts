@@ -1,5 +1,5 @@
 // Queries for the box's locale, its version and the progress of the setup wizard.
-import { apiQuery } from "../../shared/queries.ts";
+import { apiQuery } from "#shared/queries.ts";
 import { slowPollMs } from "../parts/queries.ts";
 
 export const firstRunQuery = apiQuery("GET /api/v1/first-run", { refetchInterval: slowPollMs });

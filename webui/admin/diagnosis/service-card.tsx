@@ -16,20 +16,20 @@ import {
   IconScan,
   IconTicket,
 } from "@tabler/icons-react";
-import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
-import { formatRecent } from "../../../daemon/words/recent.ts";
-import { useAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords, useZone } from "../../shared/words.tsx";
-import { findSettingLink } from "../parts/setting-links.ts";
-import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
-import { AsideButton } from "../parts/drawer.tsx";
-import { LibraryTrial } from "../parts/library-trial.tsx";
+import type { ServiceName, ServiceView } from "#features/diagnosis/routes/services.ts";
+import { useAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { formatRecent } from "#words/recent.ts";
 import { Facts } from "../parts/facts.tsx";
-import { SettingGroupLink } from "../parts/setting-link.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { LibraryTrial } from "../parts/library-trial.tsx";
+import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
+import { findSettingLink } from "../parts/settings/setting-links.ts";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
-import { LinkButton } from "../../shared/links.tsx";
+import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
 
 interface ServicePlace {
   readonly Icon: typeof IconMail;

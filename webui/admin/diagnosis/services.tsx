@@ -1,26 +1,26 @@
 // The tab "Services": a card for each service that is on, and a line for each that is off.
 import { Anchor, Text } from "@mantine/core";
-import { IconPlayerPlay, IconLayoutNavbar, IconPrinter } from "@tabler/icons-react";
+import { IconLayoutNavbar, IconPlayerPlay, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Redirect, useSearchParams } from "wouter";
-import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { PendingPage, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { ServiceName, ServiceView } from "#features/diagnosis/routes/services.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { establishmentQuery } from "#shared/establishment-query.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { optionalTabs, type TabTopic } from "#words/place-kinds.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { moneyTopics, topicUrls } from "../parts/frame/tab-topics.ts";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
-import { RestartOffer } from "../parts/restart.tsx";
-import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
-import { ServiceCard, servicePlaces } from "./service-card.tsx";
+import { RestartOffer } from "../parts/settings/restart.tsx";
 import classes from "../parts/task-card.module.css";
 import { QuietLine, TaskCard, TaskLink } from "../parts/task-card.tsx";
-import { optionalTabs, type TabTopic } from "../../../daemon/words/place-kinds.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
-import { topicUrls, moneyTopics } from "../parts/tab-topics.ts";
-import { PageLink } from "../../shared/links.tsx";
+import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
+import { ServiceCard, servicePlaces } from "./service-card.tsx";
 
 /**
  * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its

@@ -1,6 +1,6 @@
 // Console pages for user sources: the directories and list files from which users are synced.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 import { sourceUrl } from "../parts/urls.ts";
 
 export const directoryPages: readonly ConsolePage[] = [

@@ -1,6 +1,6 @@
 // Queries about user sources: the directories and list files from which users are synced.
 import { queryOptions } from "@tanstack/react-query";
-import { apiQuery } from "../../shared/queries.ts";
+import { apiQuery } from "#shared/queries.ts";
 
 const runningMs = 1_000;
 const idlePollMs = 30_000;

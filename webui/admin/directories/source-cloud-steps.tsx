@@ -1,9 +1,9 @@
 // Says where to click at Microsoft or Google, so that the box can read people there and they can sign in.
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { Steps } from "./steps.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 type Cloud = NonNullable<SourceView["cloud"]>;
 

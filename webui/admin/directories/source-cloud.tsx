@@ -3,18 +3,18 @@
 import { Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { TextField, verbatim } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useWords } from "../../shared/words.tsx";
-import { AdvancedSection } from "../parts/advanced.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { bindParts } from "#shared/forms/fields.ts";
+import { TextField, verbatim } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { googleDirectoryScopes } from "#words/problems/cloud-permissions.ts";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
+import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/settings/cloud-secrets.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
 import { RegistrationSteps, SignInSteps } from "./source-cloud-steps.tsx";
 import { FieldMapping, SampleUsers, ScheduleFields, TrialButton } from "./source-directory.tsx";
-import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/cloud-secrets.tsx";
-import { bindParts } from "../../shared/fields.ts";
 import { requiredText, type Secret } from "./source-fields.tsx";
 
 export type Cloud = NonNullable<SourceView["cloud"]>;

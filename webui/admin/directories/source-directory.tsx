@@ -3,28 +3,28 @@ import { Alert, Autocomplete, Button, SimpleGrid, Stack, Text } from "@mantine/c
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ComponentProps, ReactNode } from "react";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { bindParts } from "../../shared/fields.ts";
-import { type Bound, PasswordField, TextField, verbatim } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { ErrorAlert, Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AdvancedSection } from "../parts/advanced.tsx";
-import { TextareaField } from "../parts/textarea-field.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { ActionRow } from "#shared/buttons.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { bindParts } from "#shared/forms/fields.ts";
+import { type Bound, PasswordField, TextField, verbatim } from "#shared/forms/form.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { directoryPresets, freeTextFields } from "#words/person-fields.ts";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
+import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { presetsQuery } from "./queries.ts";
+import { requiredText, type Secret } from "./source-fields.tsx";
 import {
   ClientCertificateField,
   type ClientKeyProps,
   FallbacksField,
   withTrustedServer,
 } from "./source-servers.tsx";
-import { ActionRow } from "../../shared/buttons.tsx";
-import { requiredText, type Secret } from "./source-fields.tsx";
 
 export type Directory = NonNullable<SourceView["directory"]>;
 type TrialResult = Answer<"POST /api/v1/sources/trial">;

@@ -1,9 +1,10 @@
 // Fields that the forms of several kinds of source share.
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
-import { type NameAndTitle, TitledNameInput } from "../parts/name-input.tsx";
-import { bindParts } from "../../shared/fields.ts";
+
+import { bindParts } from "#shared/forms/fields.ts";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { type NameAndTitle, TitledNameInput } from "../parts/inputs/name-input.tsx";
 
 export function DomainsField({ value, change }: Bound<string>) {
   const { labelled } = useWords();

@@ -1,30 +1,30 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
-import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useState } from "react";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { toUrlName } from "../../shared/names.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { toUrlName } from "#shared/names.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
-import { titleToStore } from "../parts/name-input.tsx";
+import { UploadButton } from "../parts/inputs/file-inputs.tsx";
+import { titleToStore } from "../parts/inputs/name-input.tsx";
+import { GroupInput } from "../parts/inputs/unit-input.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
 import { RemoveButton } from "../parts/remove.tsx";
-import { GroupInput } from "../parts/unit-input.tsx";
-import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
 import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 import { ScimFields } from "./source-scim.tsx";
-import { UploadButton } from "../parts/file-inputs.tsx";
-import { splitList } from "../parts/split-list.ts";
 
 interface Props {
   readonly source?: SourceView | undefined;

@@ -1,16 +1,16 @@
 // Shows how the file of a synchronised list is read, before it is sent. The choices are kept for later files.
 import { Group, Stack } from "@mantine/core";
 import { useState } from "react";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
-import { uploadList } from "../parts/list-upload.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { useAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { ChosenList, useListPreview } from "../lists/chosen-list.tsx";
 import { ListReading, ModelListLink, type ReadingQuery } from "../lists/list-reading.tsx";
 import { ListedPeople } from "../lists/listed-people.tsx";
+import { RefusedRows } from "../parts/lists/list-preview.tsx";
+import { uploadList } from "../parts/lists/list-upload.tsx";
 
 interface Props {
   readonly source: string;

@@ -2,17 +2,17 @@
 // sync would close many user accounts, it also asks for confirmation.
 import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
 import { IconListSearch, IconRefresh } from "@tabler/icons-react";
-import type { SourcePreview, SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { collatorOf } from "../../shared/table-view.ts";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
-import { RowProblems, UnusedInput } from "../parts/list-preview.tsx";
+import type { SourcePreview, SourceView } from "#features/directories/routes/sources.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
+import { collatorOf } from "#shared/tables/table-view.ts";
+import { RowProblems, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is

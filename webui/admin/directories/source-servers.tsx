@@ -1,12 +1,12 @@
 // Form fields for an LDAP directory's further servers, and for the certificate that the box shows to them.
 import { Button, Group, Input, Text } from "@mantine/core";
 import { useState } from "react";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
-import { UploadButton } from "../parts/file-inputs.tsx";
-import { splitList } from "../parts/split-list.ts";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { UploadButton } from "../parts/inputs/file-inputs.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
 
 type Directory = NonNullable<SourceView["directory"]>;
 

@@ -2,23 +2,23 @@
 // drawer.
 import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { AddButton } from "../../shared/buttons.tsx";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { ActivityOffer } from "../parts/activity-offer.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { SourceView } from "#features/directories/routes/sources.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { RelativeTime } from "#shared/relative-time.tsx";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { UserImportButton } from "../lists/import-people.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { topicUrls, useHiddenTabs } from "../parts/frame/tab-topics.ts";
 import { Allowed } from "../parts/permissions.tsx";
-import { topicUrls, useHiddenTabs } from "../parts/tab-topics.ts";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
 import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.tsx";
-import { LinkButton } from "../../shared/links.tsx";
 
 export function SourcesPage() {
   const { say } = useWords();

@@ -1,7 +1,7 @@
 // A list of where to click at another service, which can be folded away.
 import { Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import { SentenceList } from "../parts/sentence-list.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 interface StepsProps {
   readonly title: string;

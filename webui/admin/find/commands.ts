@@ -1,12 +1,12 @@
 // Commands that run from the console's search field. Each has a confirmation text, a success message and
 // possibly an undo.
-import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
-import type { Words } from "../../shared/words.tsx";
-import { undoWithinS } from "../../shared/toast.tsx";
+import type { JobPlace, JobView } from "#features/jobs/routes/jobs.ts";
+import type { UserView } from "#features/people/routes/users.ts";
+import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import { undoWithinS } from "#shared/layout/toast.tsx";
 import { formatJobNumber, formatJobTitle } from "../jobs/job-words.ts";
-import { assertUndone } from "../parts/bulk-result.ts";
+import { assertUndone } from "../parts/lists/bulk-result.ts";
 
 export interface CommandResult {
   readonly sentence: string;

@@ -1,8 +1,8 @@
 // Confirmation step for a command from the search field: its full description and two buttons.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useAction } from "../../shared/actions.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import type { PaletteCommand } from "./commands.ts";
 
 export interface CommandControls {

@@ -1,10 +1,11 @@
 // Ranks pages, reports, settings and actions by how well they match the words typed into the console's
 // search.
-import { type Key, type Language, say } from "../../../daemon/words/index.ts";
-import { toSearchWords } from "../../help/find.ts";
-import type { MenuTab } from "../parts/console-page.ts";
+
+import { toSearchWords } from "#help/find.ts";
+import { type Key, type Language, say } from "#words/index.ts";
+import type { MenuTab } from "../parts/frame/console-page.ts";
 import type { Permission } from "../parts/permissions.tsx";
-import { findSettingGroup, settingGroupNames } from "../parts/setting-groups.ts";
+import { findSettingGroup, settingGroupNames } from "../parts/settings/setting-groups.ts";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
 import { allReports, mayReadReport, reportUrl } from "../reports/report-address.ts";
 import { acts, otherNames, type PersonAct, personActs, reportNames } from "./vocabulary.ts";

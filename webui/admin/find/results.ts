@@ -2,14 +2,15 @@
 // pages, settings and manual headings.
 import { useDebouncedValue } from "@mantine/hooks";
 import { queryOptions, useQuery } from "@tanstack/react-query";
-import { foldForSearch, watermarkNumberPattern } from "../../../daemon/words/index.ts";
-import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "../../help/find.ts";
-import { toSearch } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "#help/find.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { toSearch } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch, watermarkNumberPattern } from "#words/index.ts";
 import { listNamedPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
+import { isMoneySetting } from "../parts/settings/setting-groups.ts";
 import { unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl, endedJobUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
@@ -18,7 +19,6 @@ import type { PaletteCommand } from "./commands.ts";
 import { jobNumberPattern, type Verbs } from "./parse.ts";
 import { findPersonQuestion, findPlaces } from "./places.ts";
 import { commandKinds, useCommandMatches, useVerbs } from "./use-commands.ts";
-import { isMoneySetting } from "../parts/setting-groups.ts";
 
 export type SearchResult = { readonly name: string; readonly more?: string | undefined } & (
   | { /** URL of a console page to open. */ readonly at: string }

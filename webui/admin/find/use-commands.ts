@@ -1,15 +1,15 @@
 // Turns typed text into runnable commands: looks up the user or job that it names, and says what is missing.
 import { useDebouncedValue } from "@mantine/hooks";
-import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { Problem } from "../../shared/api.ts";
-import { toSearch } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { JobPlace, JobView } from "#features/jobs/routes/jobs.ts";
+import type { UserView } from "#features/people/routes/users.ts";
+import { Problem } from "#shared/api.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { toSearch } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
 import { formatJobNumber, jobStateLabelOf } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { usePrinterStateLabel } from "../printers/printer-words.ts";
+import { usePrinterStateLabel } from "../printers/printer/printer-words.ts";
 import {
   buildDeleteCommand,
   buildGiftCommand,

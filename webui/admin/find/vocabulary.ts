@@ -1,6 +1,6 @@
 // The French and English words by which people search for pages, settings and actions. The search accepts
 // both languages at once, because people use the terms of their trade whatever the page's language is.
-import type { Key } from "../../../daemon/words/index.ts";
+import type { Key } from "#words/index.ts";
 import type { Permission } from "../parts/permissions.tsx";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
 import type { ReportName } from "../reports/report-address.ts";

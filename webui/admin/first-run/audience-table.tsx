@@ -1,8 +1,8 @@
 // The groups of a directory, each with the choice between pupils, staff and others, and the counts that result.
 import { Anchor, SegmentedControl, Text } from "@mantine/core";
 import { useState } from "react";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import {
   type Answers,
   type Audience,

@@ -1,6 +1,6 @@
 // Sorts a directory's groups into pupils, staff and others, and counts the people that this gives.
-import type { SourcePreview } from "../../../daemon/features/directories/routes/sources.ts";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import type { SourcePreview } from "#features/directories/routes/sources.ts";
+import type { UnitView } from "#features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 
 export type Audience = NonNullable<UnitView["audience"]>;

@@ -1,10 +1,10 @@
 // A printer that the setup wizard added, with the button that calibrates it, so that users pay for exactly what
 // was printed.
 import { Group, Stack, Text } from "@mantine/core";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 
 export function AddedPrinter({ name, title }: { readonly name: string; readonly title: string }) {
   const { say } = useWords();

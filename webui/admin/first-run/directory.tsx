@@ -3,12 +3,12 @@
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { SourcePreview, SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ErrorAlert, Hint, Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { SourcePreview, SourceView } from "#features/directories/routes/sources.ts";
+import type { UnitView } from "#features/people/routes/units.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint, Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { SourceForm } from "../directories/source-form.tsx";
 import { describeSourceState, RejectedUsers, SourceLastRun } from "../directories/source-run.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";

@@ -1,46 +1,46 @@
 // Setup wizard step for the establishment's kind, name, logo, languages and region. It also lets the
 // administrator set up the network, join a cluster or restore a backup.
 import { Anchor, Button, Skeleton, Stack, Text } from "@mantine/core";
+import { IconWorld } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields, type Fields } from "../../shared/fields.ts";
-import { languageNames } from "../../shared/language-names.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import type { LocaleView } from "#features/settings/routes/place.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { establishmentQuery } from "#shared/establishment-query.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { languageNames } from "#shared/languages/language-names.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { presetCalendar } from "#words/calendar.ts";
+import { allLanguages } from "#words/index.ts";
+import { isWalkIn, type PlaceKind, placePresets } from "#words/place-kinds.ts";
 import { placeQuery } from "../diagnosis/queries.ts";
 import { NetworkPanel } from "../network/network-panel.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { restoreUrl } from "../parts/urls.ts";
+import { findBrowserRegion } from "../settings/browser-region.ts";
 import { EstablishmentForm } from "../settings/establishment-form.tsx";
-import classes from "./step.module.css";
-import { addFirstTill } from "./payment.tsx";
-import { WizardStep } from "./step.tsx";
-import type { StepProps } from "./step-props.ts";
-import { IconWorld } from "@tabler/icons-react";
-import { presetCalendar } from "../../../daemon/words/calendar.ts";
-import { isWalkIn, type PlaceKind, placePresets } from "../../../daemon/words/place-kinds.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
-import { useApi } from "../../shared/queries.ts";
 import { KindChoice, KindDifferences } from "../settings/kind-choice.tsx";
 import {
+  describeRegion,
   LanguageFields,
-  listLanguages,
   type LocaleValues,
+  listLanguages,
+  presetRegion,
   RegionFields,
   saveLocale,
   toLocaleValues,
-  describeRegion,
-  presetRegion,
 } from "../settings/locale-fields.tsx";
 import { WordButton } from "../who-may-what/word-choice.tsx";
+import { addFirstTill } from "./payment.tsx";
 import { type Habits, PlacePresets, PlacePreview, PresetLine } from "./place-presets.tsx";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import { restoreUrl } from "../parts/urls.ts";
-import { findBrowserRegion } from "../settings/browser-region.ts";
-import { allLanguages } from "../../../daemon/words/index.ts";
+import classes from "./step.module.css";
+import { WizardStep } from "./step.tsx";
+import type { StepProps } from "./step-props.ts";
 
 const formId = "establishment";
 

@@ -1,5 +1,5 @@
 // Manual sections for the steps of the setup wizard.
-import type { HelpAddress } from "../../help/chapters.ts";
+import type { HelpAddress } from "#help/chapters.ts";
 import { stepNames } from "../parts/first-steps.ts";
 
 /** Help sections for the page that creates the administrator, and then for each step. */

@@ -3,19 +3,19 @@ import { Anchor, Button, NumberInput, Select, Stack } from "@mantine/core";
 import { IconCoins, IconFileText, IconListCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
-import { officePapers } from "../../../daemon/words/place-usage.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import type { Bound } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, Pending, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import type { LocaleView } from "#features/settings/routes/place.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { establishmentQuery } from "#shared/establishment-query.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { officePapers } from "#words/place-usage.ts";
 import { placeQuery } from "../diagnosis/queries.ts";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { saveChargesNothing } from "../settings/charging-card.tsx";
 import {
   type LocaleValues,
@@ -24,15 +24,15 @@ import {
   toLocaleValues,
   useCurrencies,
 } from "../settings/locale-fields.tsx";
-import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
 import { everybody } from "../who-may-what/cards/overview.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
+import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
 import classes from "./place-presets.module.css";
 import { MenuPreview, PresetLine } from "./place-presets.tsx";
 import type { PayingPlan } from "./school.ts";
-import type { StepProps } from "./step-props.ts";
 import stepClasses from "./step.module.css";
 import { Choices, WizardStep } from "./step.tsx";
+import type { StepProps } from "./step-props.ts";
 
 export type ChargingAnswer = "nothing" | "yes" | PayingPlan["staff"];
 

@@ -1,13 +1,13 @@
 // The sentences of the setup wizard's step "Who pays": the price of a page, and how pupils and staff pay.
 import { Chip, Fieldset, Group, NumberInput } from "@mantine/core";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import type { Fields } from "../../shared/fields.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import type { Fields } from "#shared/forms/fields.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
+import { WordChoice, WordFields } from "../who-may-what/word-choice.tsx";
 import { offersPages, type PayingPlan } from "./school.ts";
 
 interface Props {

@@ -1,15 +1,15 @@
 // Setup wizard step for a place that is open to all: how its public pays.
 import { Anchor, Button, Stack } from "@mantine/core";
 import { useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
-import type { StepProps } from "./step-props.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { WizardStep } from "./step.tsx";
+import type { StepProps } from "./step-props.ts";
 
 const otherWays = [
   ["online", "/admin/payments/contracts"],

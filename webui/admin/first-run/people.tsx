@@ -2,25 +2,25 @@
 import { Anchor, Button, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useApi } from "../../shared/queries.ts";
-import { Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { placePresets } from "#words/place-kinds.ts";
 import { sourcesQuery } from "../directories/queries.ts";
 import { PastImports } from "../lists/import-people.tsx";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
-import { ListUpload } from "../parts/list-upload.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { RefusedRows } from "../parts/lists/list-preview.tsx";
+import { ListUpload } from "../parts/lists/list-upload.tsx";
+import { SchoolGroupsContext } from "../parts/school-groups.ts";
 import { SlipsForm, SlipsGiven } from "../parts/slips-form.tsx";
 import { AddAccountForm } from "../people/add-account.tsx";
-import { SchoolGroupsContext } from "../parts/school-groups.ts";
 import { DirectoryStep } from "./directory.tsx";
 import { type ListOutcome, SchoolList } from "./school-list.tsx";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
-import { Section } from "../parts/section.tsx";
 import type { StepProps } from "./step-props.ts";
-import { placePresets } from "../../../daemon/words/place-kinds.ts";
 
 export function PeopleStep(props: StepProps) {
   const { data: sources, error } = useQuery(sourcesQuery);

@@ -1,17 +1,17 @@
 // Setup wizard step with all that a photocopy without an account needs: a copier that locks, coins and a screen.
-import { Anchor, Button, Skeleton, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Anchor, Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useState } from "react";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { CopierView } from "#features/copiers/routes.ts";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";

@@ -9,16 +9,16 @@ import {
   IconQrcode,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { sayAt } from "../../../daemon/words/index.ts";
-import { formatCalendarDay } from "../../../daemon/words/calendar.ts";
-import { isWalkIn, type PlaceKind, placeKinds, placePresets } from "../../../daemon/words/place-kinds.ts";
-import type { Fields } from "../../shared/fields.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { Fields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { formatCalendarDay } from "#words/calendar.ts";
+import { sayAt } from "#words/index.ts";
+import { isWalkIn, type PlaceKind, placeKinds, placePresets } from "#words/place-kinds.ts";
 import { filterMenu } from "../pages.tsx";
-import { Section } from "../parts/section.tsx";
-import { WordChoice } from "../who-may-what/word-choice.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
+import { WordChoice } from "../who-may-what/word-choice.tsx";
 import classes from "./place-presets.module.css";
 import type { StepProps } from "./step-props.ts";
 

@@ -1,16 +1,16 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
 import { Button, Stack } from "@mantine/core";
 import { useRef, useState } from "react";
-import type { SchoolView } from "../../../daemon/features/first-run/routes/first-run.ts";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import type { SlipResult } from "../../../daemon/features/people/routes/slips.ts";
-import { useAction } from "../../shared/actions.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { SchoolView } from "#features/first-run/routes/first-run.ts";
+import type { ImportPreview } from "#features/lists/routes/imports.ts";
+import type { SlipResult } from "#features/people/routes/slips.ts";
+import { useAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { ChosenList } from "../lists/chosen-list.tsx";
 import { type ImportResult, ListReview, useListImport } from "../lists/list-import.tsx";
 import { ListedSlips } from "../lists/listed-slips.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
+import { RefusedRows } from "../parts/lists/list-preview.tsx";
 import { giveSlips } from "../parts/slips-form.tsx";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { guessListKind } from "./list-kind.ts";

@@ -1,10 +1,10 @@
 // Reads and saves who pays. Everything is an ordinary price, quota, payer, gift or right, which the
 // console's other pages show and change. Each request can be repeated after a failure.
 import { queryOptions } from "@tanstack/react-query";
-import { defaultPriceName } from "../../../daemon/words/price-names.ts";
-import { includesGroup } from "../../../daemon/words/index.ts";
-import { callApi } from "../../shared/api.ts";
-import { derivedKey } from "../../shared/queries.ts";
+import { callApi } from "#shared/api.ts";
+import { derivedKey } from "#shared/queries.ts";
+import { includesGroup } from "#words/index.ts";
+import { defaultPriceName } from "#words/money/price-names.ts";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { ofDepartments, planAdmission, planWithdrawal } from "../who-may-what/cards/budget-plan.ts";
 import { type Budget, everybody } from "../who-may-what/cards/overview.ts";

@@ -1,10 +1,10 @@
 // The first run's two questions about networks, on which depends whose document a job is.
 import { Text } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { NetworkForm } from "../settings/networks-card.tsx";
 
 export function SenderNetworks() {

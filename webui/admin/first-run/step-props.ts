@@ -1,6 +1,6 @@
 // The props that each step of the setup wizard receives.
-import type { FirstRunView } from "../../../daemon/features/first-run/routes/first-run.ts";
-import type { PlaceKind, placePresets } from "../../../daemon/words/place-kinds.ts";
+import type { FirstRunView } from "#features/first-run/routes/first-run.ts";
+import type { PlaceKind, placePresets } from "#words/place-kinds.ts";
 
 /** The kind of place and who pays there, as chosen in the first step. */
 export interface PlaceChoice {

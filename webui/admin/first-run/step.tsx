@@ -2,10 +2,10 @@
 import { Button, Group, Radio, Text } from "@mantine/core";
 import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { Bound } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import classes from "./step.module.css";
 import type { StepProps } from "./step-props.ts";
 

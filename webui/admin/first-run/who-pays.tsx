@@ -4,16 +4,18 @@ import { IconCoins, IconUser, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import { placePresets } from "../../../daemon/words/place-kinds.ts";
-import { useAction } from "../../shared/actions.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form } from "../../shared/form.tsx";
-import { ErrorAlert, Pending, ProblemNotice } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form } from "#shared/forms/form.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ErrorAlert, Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { placePresets } from "#words/place-kinds.ts";
 import { stepUrl } from "../parts/first-steps.ts";
+import { saveChargesNothing } from "../settings/charging-card.tsx";
 import { everybody } from "../who-may-what/cards/overview.ts";
 import { labelOpening, NewBudgetsTable, useNewBudgets } from "../who-may-what/new-budgets.tsx";
 import { isValidShare, proposedShare, ShareFields } from "../who-may-what/share-fields.tsx";
+import { type ChargingAnswer, ChargingChoice, NoChargeLink, NoChargeStep } from "./no-charge.tsx";
 import { NoColorClasses, PriceSentence, PupilSentences, StaffSentence } from "./paying-lines.tsx";
 import classes from "./place-presets.module.css";
 import { PresetLine } from "./place-presets.tsx";
@@ -26,11 +28,9 @@ import {
   savePayingPlan,
   schoolQuery,
 } from "./school.ts";
-import type { PlaceChoice, StepProps } from "./step-props.ts";
 import { WizardStep } from "./step.tsx";
+import type { PlaceChoice, StepProps } from "./step-props.ts";
 import { findYoungestClasses } from "./youngest-classes.ts";
-import { type ChargingAnswer, ChargingChoice, NoChargeLink, NoChargeStep } from "./no-charge.tsx";
-import { saveChargesNothing } from "../settings/charging-card.tsx";
 
 const formId = "who-pays";
 const maxPages = 100_000;

@@ -1,23 +1,23 @@
 // The admin console: its frame, and the router that opens the pages which the operator may see.
 import { Anchor, Button, Group, Text } from "@mantine/core";
 import { Route, Switch, useLocation } from "wouter";
-import { HelpLink } from "../../shared/help.tsx";
-import { lazySection } from "../../shared/lazy-section.tsx";
-import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
-import { useSession, useSignOut } from "../../shared/session.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { HelpLink } from "#shared/help.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { PageTitleContext } from "#shared/layout/page-title.ts";
+import { RefusalLinkContext } from "#shared/layout/states.tsx";
+import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
+import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
 import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
+import { LonePage } from "../parts/frame/lone-page.tsx";
+import { Shell } from "../parts/frame/shell.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Shell } from "../parts/shell.tsx";
+import { RefusalLink } from "../parts/settings/setting-link.tsx";
 import { Navigation } from "./navigation.tsx";
 import { NoSuchPage } from "./no-such-page.tsx";
-import { RefusalLink } from "../parts/setting-link.tsx";
-import { RefusalLinkContext } from "../../shared/states.tsx";
 import { PageTop } from "./page-top.tsx";
-import { LonePage } from "../parts/lone-page.tsx";
-import { PageTitleContext } from "../../shared/page-title.ts";
 
 const NeedsSecondFactor = lazySection(() =>
   import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),

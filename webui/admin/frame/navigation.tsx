@@ -1,6 +1,6 @@
 // The console's main menu: up to eight entries without submenus.
 import { Link, useLocation } from "wouter";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { useInbox } from "../home/queries.ts";
 import { findFix, findPlace, tabUrl } from "../pages.tsx";
 import { Count } from "../parts/marks.tsx";

@@ -1,10 +1,10 @@
 // Leads on from an address that has moved, or says that there is no such page.
 import { Redirect, useLocation, useSearchParams } from "wouter";
-import { EmptyState } from "../../shared/empty.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EmptyState } from "#shared/layout/empty.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { findNewAddress } from "../moved-pages.ts";
-import { PageHead } from "../parts/page-head.tsx";
-import { PageLink } from "../../shared/links.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
 
 export function NoSuchPage() {
   const { say } = useWords();

@@ -2,10 +2,10 @@
 import { Box } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { findPlace, tabUrl } from "../pages.tsx";
-import { Crumbs, HeadSlotContext } from "../parts/page-head.tsx";
-import { TabLinks } from "../parts/tabs.tsx";
+import { Crumbs, HeadSlotContext } from "../parts/frame/page-head.tsx";
+import { TabLinks } from "../parts/frame/tabs.tsx";
 import { useShownMenu, useShownSegments } from "./shown-menu.ts";
 
 export function PageTop({ children }: { readonly children: ReactNode }) {

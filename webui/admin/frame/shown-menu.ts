@@ -1,11 +1,11 @@
 // Narrows the menu to the tabs that this place shows. The other pages still open by their address and the search.
 import { useLocation } from "wouter";
-import { useApi } from "../../shared/queries.ts";
+import { useApi } from "#shared/queries.ts";
 import { filterMenu, findPlace, type MenuHead } from "../pages.tsx";
-import type { ConsolePage, MenuTab } from "../parts/console-page.ts";
+import type { ConsolePage, MenuTab } from "../parts/frame/console-page.ts";
+import { useHiddenTabs } from "../parts/frame/tab-topics.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useIsServiceOn } from "../parts/services-on.ts";
-import { useHiddenTabs } from "../parts/tab-topics.ts";
+import { useIsServiceOn } from "../parts/settings/services-on.ts";
 
 /** The tab of the open page is always among those returned. */
 export function useShownMenu(): readonly MenuHead[] {

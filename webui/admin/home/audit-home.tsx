@@ -1,8 +1,9 @@
 // The auditor's part of the home page: the latest changes, and who failed to get in.
-import { useApi } from "../../shared/queries.ts";
-import { Hint, Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { AuditLines } from "../reports/audit.tsx";
 import { rarely } from "./queries.ts";
 

@@ -1,18 +1,18 @@
 // Checklist of the setup steps that remain. A step disappears once it is done or declined.
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { firstStepsQuery } from "../diagnosis/queries.ts";
+import { type StepName, stepUrl } from "../parts/first-steps.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { type StepName, stepUrl } from "../parts/first-steps.ts";
-import { firstStepsQuery } from "../diagnosis/queries.ts";
 import classes from "./home.module.css";
-import { LinkButton } from "../../shared/links.tsx";
 
 const setDeclined = (step: StepName, declined: boolean) =>
   callApi("PUT /api/v1/first-run/steps/{step}", { params: { step }, body: { declined } });

@@ -1,6 +1,6 @@
 // Lets the home page link each problem that the box reports (a finding) to the page where it is fixed.
 import { createContext } from "react";
-import type { FixLink } from "../parts/console-page.ts";
+import type { FixLink } from "../parts/frame/console-page.ts";
 
 export type FindFix = (code: string, subject?: string) => FixLink | undefined;
 

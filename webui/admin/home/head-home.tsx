@@ -1,8 +1,9 @@
 // The home page of a director or a department's head: will the budgets last, and what has the year cost?
-import { Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
+import { SectionLink } from "../parts/frame/section.tsx";
 import { Verdict } from "../parts/marks.tsx";
-import { SectionLink } from "../parts/section.tsx";
 import { reportUrl } from "../reports/report-address.ts";
 import { Trend } from "../reports/trend.tsx";
 import { BudgetTable, useBudgets } from "../who-may-what/budgets-page.tsx";

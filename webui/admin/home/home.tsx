@@ -2,17 +2,17 @@
 // each role's details.
 import { Stack } from "@mantine/core";
 import { IconCashRegister, IconPlus } from "@tabler/icons-react";
-import { dateFormat } from "../../../daemon/words/format.ts";
-import { lazySection } from "../../shared/lazy-section.tsx";
-import { useSession } from "../../shared/session.tsx";
-import { useWords, useZone } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { dateFormat } from "#words/format.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { UnfinishedSetupNotice } from "./first-steps.tsx";
 import classes from "./home.module.css";
 import { Inbox } from "./inbox.tsx";
 import { PrinterTiles } from "./printer-tiles.tsx";
-import { LinkButton } from "../../shared/links.tsx";
 
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
 const BudgetVerdict = lazySection(() => import("./head-home.tsx").then((file) => file.BudgetVerdict), 32);

@@ -5,21 +5,26 @@ import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useContext, useState } from "react";
-import type { TaskView } from "../../../daemon/features/home/routes.ts";
-import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { Hint, Pending, PendingPage } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { TaskView } from "#features/home/routes.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending, PendingPage } from "#shared/layout/states.tsx";
+import { formatIsoDay } from "#words/money/clicks.ts";
 import { aboutQuery } from "../diagnosis/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Count } from "../parts/marks.tsx";
-import { Section } from "../parts/section.tsx";
 import { leaseUrl, printerUrl } from "../parts/urls.ts";
-import { describeAlert, describeStopReasons, formatSince, toneOfAlert } from "../printers/printer-state.tsx";
+import {
+  describeAlert,
+  describeStopReasons,
+  formatSince,
+  toneOfAlert,
+} from "../printers/printer/printer-state.tsx";
 import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
 import { useFindingTasks, useInbox } from "./queries.ts";
-import { type TaskOf, TaskButton, TaskLine, TaskLink, useRecent } from "./task-line.tsx";
+import { TaskButton, TaskLine, TaskLink, type TaskOf, useRecent } from "./task-line.tsx";
 
 const shownAtFirst = 5;
 const findingsPerPage = 25;

@@ -3,17 +3,20 @@
 import { Button } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconArrowBackUp, IconCashRegister } from "@tabler/icons-react";
-import { describeDecision } from "../../../daemon/words/refunds.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { describeDecision } from "#words/money/refunds.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { lazySection } from "../../shared/lazy-section.tsx";
-import { useWords } from "../../shared/words.tsx";
 import classes from "./home.module.css";
 import { TaskButton, TaskLine, TaskLink, type TaskOf, useRecent } from "./task-line.tsx";
 
-const ReasonForm = lazySection(() => import("../parts/reason-form.tsx").then((file) => file.ReasonForm), 96);
+const ReasonForm = lazySection(
+  () => import("../parts/inputs/reason-form.tsx").then((file) => file.ReasonForm),
+  96,
+);
 
 /**
  * A refund is granted with one click. To refuse it, the operator types an answer for the person who asked.

@@ -1,20 +1,20 @@
 // The month's cost so far, against the same date of last year. Where nothing is charged, only its pages.
 import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { usePermissions } from "../parts/permissions.tsx";
-import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
-import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
-import { Pending } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { MonthView } from "#features/reports/routes/overview.ts";
+import { establishmentQuery } from "#shared/establishment-query.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { dateFormat, formatDay } from "#words/format.ts";
+import { isWalkIn } from "#words/place-kinds.ts";
 import { Curve, type CurvePoint } from "../parts/curve.tsx";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
+import { useHiddenTabs } from "../parts/frame/tab-topics.ts";
+import { usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, Headline } from "../parts/record.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
-import { monthQuery } from "./queries.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useHiddenTabs } from "../parts/tab-topics.ts";
 import { reportUrl } from "../reports/report-address.ts";
-import { isWalkIn } from "../../../daemon/words/place-kinds.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
+import { monthQuery } from "./queries.ts";
 
 export function MonthCost() {
   const words = useWords();

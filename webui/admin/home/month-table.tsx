@@ -1,13 +1,13 @@
 // The months of the year on the auditor's home page: whether each is closed, what was taken, and what printing cost.
 import { useQueries } from "@tanstack/react-query";
-import { periodOn, schoolCalendar } from "../../../daemon/words/calendar.ts";
-import { formatMonth } from "../../../daemon/words/format.ts";
-import { PageLink } from "../../shared/links.tsx";
-import { apiQuery, useApi } from "../../shared/queries.ts";
-import { Hint, Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { FigureTable } from "../parts/figure-table.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { apiQuery, useApi } from "#shared/queries.ts";
+import { periodOn, schoolCalendar } from "#words/calendar.ts";
+import { formatMonth } from "#words/format.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
+import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { rarely, useYearCosts } from "./queries.ts";
 
 export function MonthTable() {

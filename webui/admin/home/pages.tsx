@@ -1,5 +1,5 @@
 // The console's home page.
-import type { ConsolePage } from "../parts/console-page.ts";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 import { HomePage } from "./home.tsx";
 
 export const homePages: readonly ConsolePage[] = [

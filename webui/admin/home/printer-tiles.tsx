@@ -2,20 +2,20 @@
 import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
-import { Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
+import { supplyLevelText, supplyName } from "#words/printing/supplies.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { printerUrl } from "../parts/urls.ts";
-import { PrinterDrawing } from "../printers/printer-drawing.tsx";
+import { PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
 import {
   describePrinter,
   formatSince,
   listToners,
   PrinterState,
   tonerColorOf,
-} from "../printers/printer-state.tsx";
+} from "../printers/printer/printer-state.tsx";
 import classes from "./home.module.css";
 import { printerStatesQuery } from "./queries.ts";
 

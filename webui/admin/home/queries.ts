@@ -1,8 +1,8 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
 import { useQuery } from "@tanstack/react-query";
-import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
-import type { InboxView } from "../../../daemon/features/home/routes.ts";
-import { apiQuery, useApi } from "../../shared/queries.ts";
+import type { InboxView } from "#features/home/routes.ts";
+import type { MonthView } from "#features/reports/routes/overview.ts";
+import { apiQuery, useApi } from "#shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";

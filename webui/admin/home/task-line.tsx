@@ -2,13 +2,13 @@
 import { Button, Text } from "@mantine/core";
 import type { IconBan } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { TaskView } from "../../../daemon/features/home/routes.ts";
-import { formatRecent } from "../../../daemon/words/recent.ts";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords, useZone } from "../../shared/words.tsx";
+import type { TaskView } from "#features/home/routes.ts";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { LinkButton } from "#shared/links.tsx";
+import { formatRecent } from "#words/recent.ts";
 import { Glyph } from "../parts/marks.tsx";
 import classes from "./home.module.css";
-import { LinkButton } from "../../shared/links.tsx";
 
 export interface TaskOf<Kind extends TaskView["kind"]> {
   readonly task: Extract<TaskView, { kind: Kind }>;

@@ -1,20 +1,20 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
 import { Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
-import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import type { ApiKeyView } from "#features/integrations/routes/api-keys.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 
 type Scope = ApiKeyView["scopes"][number];
 const resources = ["read", "people", "jobs", "money", "counting"] as const;

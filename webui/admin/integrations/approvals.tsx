@@ -1,22 +1,22 @@
 // Page of large operations that await a second administrator's approval, and the thresholds above which
 // approval is needed.
 import { Button, Group, SimpleGrid, Stack, Text } from "@mantine/core";
-import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { useSession } from "../../shared/session.tsx";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { CountInput } from "../parts/count-input.tsx";
+import type { LargeActView } from "#features/integrations/routes/approvals.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { nameActor } from "#words/actors.ts";
 import { Facts } from "../parts/facts.tsx";
-import { PageLink } from "../../shared/links.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { CountInput } from "../parts/inputs/count-input.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();

@@ -1,17 +1,17 @@
 // Webhooks: receivers of events, their state and last deliveries.
 import { Button, Checkbox, Group, Stack, Text } from "@mantine/core";
-import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { Hint, LoadError, ProblemNotice, StatusBadge, SuccessAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import type { WebhookView } from "#features/integrations/routes/webhooks.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge, SuccessAlert } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 
 const topics = ["jobs", "money"] as const;
 

@@ -1,16 +1,16 @@
 // Moves the charge of a job to another payer, with a reason that is recorded in the ledger.
 import { Button, Radio } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
 import { useState } from "react";
-import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { purseLabel } from "../../../daemon/words/purses.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ErrorAlert, Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import type { JobMoney } from "#features/credit/routes/refunds.ts";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { purseLabel } from "#words/money/purses.ts";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Purse = NonNullable<JobView["purse"]>;
 interface Move {

@@ -1,10 +1,11 @@
 // Pages that list recently ended jobs and jobs that need review.
 import { Stack } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Filters, jobEnds, useFilters } from "./filters.tsx";
 import { ApproveChargesButton } from "./job-approval.tsx";
 import { buildFieldColumns, buildJobColumns, buildSavingsColumn, type JobColumn } from "./job-columns.tsx";
@@ -13,7 +14,6 @@ import { JobTable } from "./job-table.tsx";
 import { UnclaimedJobs } from "./live-jobs.tsx";
 import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
 import { useJobs } from "./use-jobs.ts";
-import { useWords } from "../../shared/words.tsx";
 
 const columnKeys: readonly JobColumn[] = [
   "title",

@@ -2,12 +2,12 @@
 // Approving removes the job from the list of charges to review.
 import { Text } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton, ActionRow } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 
 const approve = ({ id }: JobView) => callApi("PUT /api/v1/jobs/{job}/approval", { params: { job: id } });
 

@@ -1,16 +1,16 @@
 // Forms that change the owner or the queue of a waiting job, with undo. A change of owner needs a reason,
 // which is logged.
 import { Button, Select, Stack, Text } from "@mantine/core";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useAction, useToast } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useAction, useToast } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { useQueues } from "../printers/queries.ts";
 import { formatJobTitle } from "./job-words.ts";
 

@@ -1,13 +1,13 @@
 // Column definitions for all job lists; each list picks those it needs.
 import { Text } from "@mantine/core";
-import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
-import type { JobView, SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { type Column, RowLink } from "../../shared/table.tsx";
-import type { Words } from "../../shared/words.tsx";
+import type { JobFieldView } from "#features/jobs/routes/job-fields.ts";
+import type { JobView, SavingFilter } from "#features/jobs/routes/jobs.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { type Column, RowLink } from "#shared/tables/table.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { explainJobState, formatJobNumber, formatJobTitle, jobStateLabelOf } from "./job-words.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 export type JobColumn =
   | "number"

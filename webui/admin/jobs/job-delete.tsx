@@ -1,12 +1,12 @@
 // Form for deleting other people's jobs. It needs a reason, which the owners see, and can be undone for ten
 // seconds.
 import { Text } from "@mantine/core";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { formatJobTitle } from "./job-words.ts";
 
 interface Props {

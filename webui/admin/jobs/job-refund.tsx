@@ -1,15 +1,15 @@
 // Refunds all or part of a job, in money and in pages, including its VAT. A job is refunded only once, with a
 // reason that is recorded in the ledger.
 import { Divider, NumberInput, Text } from "@mantine/core";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { priceOfPages, refundedPages } from "../../../daemon/words/refund-size.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import type { JobMoney } from "#features/credit/routes/refunds.ts";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { priceOfPages, refundedPages } from "#words/money/refund-size.ts";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Charge = NonNullable<JobMoney["refundablePages"]> &
   Required<Pick<JobMoney, "lines">> & { readonly paid: number };

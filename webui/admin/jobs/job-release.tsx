@@ -1,13 +1,13 @@
 // Form that releases a job on its owner's behalf. The button shows the price at the chosen printer.
 import { Button, Stack, Text } from "@mantine/core";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { effectText } from "../../../daemon/words/rule-effect.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { OfferNotice } from "../../shared/offer-notice.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
+import { OfferNotice } from "#shared/money/offer-notice.tsx";
+import { useApi } from "#shared/queries.ts";
+import { effectText } from "#words/printing/rule-effect.ts";
+import { PrinterChoice, usePrinterChoice } from "../printers/printer/printer-choice.tsx";
 
 export function ReleaseJobForm({ job }: { readonly job: JobView }) {
   const { say, money, printerName, language } = useWords();

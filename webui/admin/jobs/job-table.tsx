@@ -1,8 +1,8 @@
 // A table of jobs, of which an operator may select several to act on them together.
 import { type ReactNode, useState } from "react";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { DataTable, type TableProps } from "../../shared/table.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { DataTable, type TableProps } from "#shared/tables/table.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { formatJobTitle } from "./job-words.ts";
 

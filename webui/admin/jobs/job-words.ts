@@ -1,8 +1,8 @@
 // Labels, colours and explanations for displaying a job.
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { reviewSentence, stopReasonsSentence } from "../../../daemon/words/reasons.ts";
-import type { Tone } from "../../shared/theme.ts";
-import type { Words } from "../../shared/words.tsx";
+import type { JobView } from "#features/jobs/routes/jobs.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
 
 export interface JobStateLabel {
   readonly tone: Tone;

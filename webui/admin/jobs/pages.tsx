@@ -1,6 +1,6 @@
 // Console pages for jobs.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 
 const EndedJobsPage = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobsPage));
 

@@ -1,12 +1,12 @@
 // Filters the job history down to the jobs behind one figure of a report: by dates, by attributes such as
 // department, and by kind of saving.
 import { Group, Pill } from "@mantine/core";
-import type { SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { fill, isKey } from "../../../daemon/words/index.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
-import { useWords, useZone, type Words } from "../../shared/words.tsx";
-import { useAddressParams } from "../../shared/address.ts";
+import type { SavingFilter } from "#features/jobs/routes/jobs.ts";
+import { useAddressParams } from "#shared/address.ts";
+import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
+import { fill, isKey } from "#words/index.ts";
 
 const jobAttributes = ["department", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;

@@ -2,9 +2,9 @@
 // searching instead of the browser.
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
-import { toSearch } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useTableView } from "../../shared/table-view.ts";
+import { toSearch } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { useTableView } from "#shared/tables/table-view.ts";
 import type { FilterChoices, JobEnd } from "./filters.tsx";
 import type { ReportFilterQuery } from "./report-filters.tsx";
 

@@ -1,22 +1,17 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import type {
-  InvoiceCheckView,
-  InvoiceDraft,
-  LeaseView,
-  TypedCounter,
-} from "../../../daemon/features/leases/routes.ts";
-import { readClicks, readSignedClicks } from "../../../daemon/words/clicks.ts";
-import { readAmount } from "../../../daemon/words/format.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { type Language, useWords } from "../../shared/words.tsx";
-import { ListUpload, uploadList } from "../parts/list-upload.tsx";
-import { UnusedInput } from "../parts/list-preview.tsx";
+import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "#features/leases/routes.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { type Language, useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { readAmount } from "#words/format.ts";
+import { readClicks, readSignedClicks } from "#words/money/clicks.ts";
+import { UnusedInput } from "../parts/lists/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { mapperOf, invoicePrices as prices, ruleOf } from "./typed-figures.ts";
 
 const figureNames = ["oldIndex", "newIndex", "clicks", "charged"] as const;

@@ -1,11 +1,11 @@
 // The lease on its printer's page.
 import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { formatIsoDay } from "#words/money/clicks.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
 import { leaseUrl } from "../parts/urls.ts";
 import { IncludedPages } from "./lease-figures.tsx";
 import { leasesQuery } from "./queries.ts";

@@ -1,18 +1,13 @@
 // A lease's running account, its included pages, and the true cost of a page beside its price.
 import { Text } from "@mantine/core";
-import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
-import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import {
-  describeAccount,
-  describeCost,
-  describeForecast,
-  tabulateAccount,
-} from "../../../daemon/words/leases.ts";
-import { Bar } from "../../shared/bar.tsx";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { LeaseView } from "#features/leases/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Bar } from "#shared/layout/bar.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { formatIsoDay } from "#words/money/clicks.ts";
+import { describeAccount, describeCost, describeForecast, tabulateAccount } from "#words/money/leases.ts";
+import { FigureTable } from "../parts/lists/figure-table.tsx";
 import classes from "./leases.module.css";
-import { FigureTable } from "../parts/figure-table.tsx";
 
 interface Props {
   readonly lease: LeaseView;

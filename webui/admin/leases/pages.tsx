@@ -1,6 +1,6 @@
 // Console pages for leases.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 
 export const leasePages: readonly ConsolePage[] = [
   {

@@ -1,8 +1,8 @@
 // Queries about leases.
 import { queryOptions } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
-import { apiQuery, derivedKey } from "../../shared/queries.ts";
-import { minuteMs } from "../../shared/time-units.ts";
+import { callApi } from "#shared/api.ts";
+import { apiQuery, derivedKey } from "#shared/queries.ts";
+import { minuteMs } from "#shared/time-units.ts";
 
 /** An answer takes a year of readings, which change once a day, so it is not fetched anew after every print. */
 const seldom = { meta: { isCostly: () => true }, refetchInterval: 5 * minuteMs };

@@ -1,13 +1,8 @@
 // How the figures of a lease and of its invoices are labelled, read, written and checked.
-import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
-import {
-  formatAmount,
-  formatCount,
-  formatPercent,
-  readAmount,
-  readPercent,
-} from "../../../daemon/words/format.ts";
-import type { Words } from "../../shared/words.tsx";
+
+import type { Words } from "#shared/languages/words.tsx";
+import { formatAmount, formatCount, formatPercent, readAmount, readPercent } from "#words/format.ts";
+import { formatClickPrice, readClickPrice, readClicks } from "#words/money/clicks.ts";
 
 const count = { read: readClicks, format: formatCount };
 const amount = { read: readAmount, format: formatAmount, isMoney: true };

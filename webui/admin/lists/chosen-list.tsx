@@ -2,10 +2,10 @@
 import { Button, Group, Loader, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useEffect, useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { useAction } from "../../shared/actions.ts";
-import { useWords } from "../../shared/words.tsx";
-import { uploadList } from "../parts/list-upload.tsx";
+import type { ImportPreview } from "#features/lists/routes/imports.ts";
+import { useAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { uploadList } from "../parts/lists/list-upload.tsx";
 
 interface PreviewedList {
   readonly list: Blob;

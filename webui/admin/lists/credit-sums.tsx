@@ -1,7 +1,7 @@
 // Shows what becomes of the money in a list, in sums that add up, and the rows that were booked before.
 import { Alert, Divider, Group, Stack, Text } from "@mantine/core";
-import type { CreditView } from "../../../daemon/features/lists/routes/listed-credit.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { CreditView } from "#features/lists/routes/listed-credit.ts";
+import { useWords } from "#shared/languages/words.tsx";
 
 interface Props {
   readonly answer: CreditView;

@@ -2,17 +2,17 @@
 // an undo.
 import { Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { AccountFieldName, AccountsPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { useAction, useToast } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { AccountFieldName, AccountsPreview } from "#features/lists/routes/imports.ts";
+import { useAction, useToast } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionRow } from "#shared/buttons.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
-import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
-import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { CreditSums } from "./credit-sums.tsx";
-import { ActionRow } from "../../shared/buttons.tsx";
 
 const fields = [
   "name",

@@ -1,11 +1,11 @@
 // The review and the import of a list of people, for the console's drawer and for the setup wizard.
 import type { ReactNode } from "react";
-import type { Answer } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { uploadList } from "../parts/list-upload.tsx";
+import type { Answer } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { uploadList } from "../parts/lists/list-upload.tsx";
 import { useListPreview } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { ListReading, ModelListLink, type ReadingQuery } from "./list-reading.tsx";

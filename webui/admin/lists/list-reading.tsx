@@ -1,13 +1,13 @@
 // Shows how a list of people is read, and lets the operator choose its sheet, its columns and the form of its logins.
 import { Alert, Anchor, Button, Group, Paper, SimpleGrid, Table, Text } from "@mantine/core";
 import { useState } from "react";
-import type { ImportFieldName, ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { freeTextFields } from "../../../daemon/words/person-fields.ts";
-import { downloadCsv } from "../../shared/download.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { UnusedInput } from "../parts/list-preview.tsx";
+import type { ImportFieldName, ImportPreview } from "#features/lists/routes/imports.ts";
+import { downloadCsv } from "#shared/download.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { freeTextFields } from "#words/person-fields.ts";
+import { UnusedInput } from "../parts/lists/list-preview.tsx";
 
 const fields = [
   "lastName",

@@ -1,6 +1,6 @@
 // Asks what the credit in an imported list is, and turns the answer into the import's query.
-import { TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import {
   type CreditOrigin,
   CreditOriginInput,

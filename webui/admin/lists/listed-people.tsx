@@ -1,10 +1,10 @@
 // Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
 // accounts that end.
 import { Alert, Stack, Table, Text } from "@mantine/core";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ImportPreview } from "#features/lists/routes/imports.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
 
 type RowToCheck = NonNullable<ImportPreview["toCheck"]>[number];

@@ -2,8 +2,8 @@
 import { ActionIcon, Group, Text, Title } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight, IconQrcode } from "@tabler/icons-react";
 import { useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { ImportPreview } from "#features/lists/routes/imports.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import classes from "./listed-slips.module.css";
 
 export function ListedSlips({

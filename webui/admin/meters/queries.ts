@@ -1,5 +1,5 @@
 // Queries about a printer's meter readings and toner, and the address of a reading's file.
-import { apiQuery } from "../../shared/queries.ts";
+import { apiQuery } from "#shared/queries.ts";
 
 export const readingsQuery = (query: { printer: string; to?: string; limit: number }) =>
   apiQuery("GET /api/v1/meter-readings", { query });

@@ -1,8 +1,8 @@
 // A link that opens a mail to order a printer's toner, with what the supplier needs already written.
 import { Anchor } from "@mantine/core";
-import type { ReadingView, TonerView } from "../../../daemon/features/meters/routes.ts";
-import { supplyName } from "../../../daemon/words/supplies.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { ReadingView, TonerView } from "#features/meters/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { supplyName } from "#words/printing/supplies.ts";
 import { mailUrl } from "../parts/urls.ts";
 
 interface Props {

@@ -3,10 +3,10 @@
 // fragment authorises the confirmation.
 import { Button, Group, Text } from "@mantine/core";
 import { useEffect } from "react";
-import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { LonePage } from "../parts/lone-page.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { LonePage } from "../parts/frame/lone-page.tsx";
 
 export function AddressConfirmation() {
   const { say } = useWords();

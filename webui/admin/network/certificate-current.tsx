@@ -1,14 +1,14 @@
 // Shows the certificate in use, with its issuer and expiry, and the host names of the box.
 import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
-import { dayMs } from "../../shared/time-units.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { CertificateView } from "#features/network/routes/certificate.ts";
+import { Fingerprint } from "#shared/fingerprint.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { dayMs } from "#shared/time-units.ts";
 import { Facts } from "../parts/facts.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { EncryptionOffer } from "./encryption-offer.tsx";
 
 /** A certificate expires "soon" within this many days, the same threshold as in the box's own warnings. */

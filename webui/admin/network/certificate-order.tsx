@@ -1,15 +1,16 @@
 // Orders a certificate at an ACME server: the form, and the progress of the order.
-import { useComputerCheck } from "./stopped-computers.tsx";
+
 import { Group, Loader, Text, Textarea, TextInput } from "@mantine/core";
-import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { splitList } from "../parts/split-list.ts";
+import type { CertificateView } from "#features/network/routes/certificate.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
+import { useComputerCheck } from "./stopped-computers.tsx";
 
 type Acme = CertificateView["acme"];
 

@@ -1,15 +1,16 @@
 // Section for the box's self-issued certificate. It offers the box's CA certificate for download, and a way
 // to switch back to the self-issued certificate from an uploaded or ACME one.
-import { useComputerCheck } from "./stopped-computers.tsx";
+
 import { Anchor, Button, Group, Text } from "@mantine/core";
 import { useState } from "react";
-import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
-import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { CertificateView } from "#features/network/routes/certificate.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton, DownloadLink } from "#shared/buttons.tsx";
+import { Fingerprint } from "#shared/fingerprint.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { useComputerCheck } from "./stopped-computers.tsx";
 
 export function OwnCertificate({
   view: { authority, constraints, source, acme },

@@ -1,13 +1,14 @@
 // Form that uploads a certificate: its files as they were issued, and the passphrase of the key.
-import { useComputerCheck } from "./stopped-computers.tsx";
+
 import { Text } from "@mantine/core";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
-import { SuccessAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { FileField } from "../parts/file-inputs.tsx";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { SuccessAlert } from "#shared/layout/states.tsx";
+import { FileField } from "../parts/inputs/file-inputs.tsx";
+import { useComputerCheck } from "./stopped-computers.tsx";
 
 /** Largest total file size that fits in one request once it is encoded as base64. */
 const maxBytes = 44_000;

@@ -1,21 +1,22 @@
 // Certificate page: the current certificate, the box's host names, and the three sources of a certificate
 // (self-issued, uploaded, ACME).
-import { StoppedComputers } from "./stopped-computers.tsx";
+
 import { Group, SegmentedControl, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
-import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
+import type { CertificateView } from "#features/network/routes/certificate.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { LoadError } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { CurrentCertificate, HostNames } from "./certificate-current.tsx";
 import { AcmeOrderPanel } from "./certificate-order.tsx";
 import { OwnCertificate } from "./certificate-own.tsx";
 import { CertificateUploadForm } from "./certificate-upload.tsx";
 import { PlainTrafficSection } from "./plain-traffic.tsx";
+import { StoppedComputers } from "./stopped-computers.tsx";
 
 const certificateSources = ["own", "uploaded", "acme"] as const;
 type CertificateSource = (typeof certificateSources)[number];

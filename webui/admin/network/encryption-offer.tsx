@@ -1,11 +1,11 @@
 // Offers to turn on the encrypted pages of a box that has none.
 import { Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useApiAction } from "../../shared/actions.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionRow } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { settingsQuery } from "../parts/queries.ts";
-import { RestartOffer } from "../parts/restart.tsx";
-import { ActionRow } from "../../shared/buttons.tsx";
+import { RestartOffer } from "../parts/settings/restart.tsx";
 
 export function EncryptionOffer() {
   const { say } = useWords();

@@ -1,12 +1,12 @@
 // Lists the site's own certificate authorities that the box trusts, and uploads their certificate files.
 import { Button, Group, Text } from "@mantine/core";
-import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { NetworkView } from "#features/network/routes/network.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { UploadButton } from "../parts/file-inputs.tsx";
+import { UploadButton } from "../parts/inputs/file-inputs.tsx";
 
 /**
  * Reads a certificate file as PEM. Windows exports binary DER by default, which starts with the ASN.1

@@ -11,16 +11,16 @@ import {
   TextInput,
   type TextInputProps,
 } from "@mantine/core";
-import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, verbatim } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
-import { useHostCheck } from "../parts/uncovered-hosts.tsx";
-import { CountInput } from "../parts/count-input.tsx";
-import { splitList } from "../parts/split-list.ts";
+import type { NetworkView } from "#features/network/routes/network.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, verbatim } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { CountInput } from "../parts/inputs/count-input.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
+import { useHostCheck } from "../parts/settings/uncovered-hosts.tsx";
 
 interface NetworkValues {
   readonly isFixed: boolean;

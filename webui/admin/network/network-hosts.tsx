@@ -1,8 +1,8 @@
 // Lists the hosts and ports that the site's firewall and proxy must let the box reach.
 import { Table, Text } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 
 export function NetworkHosts() {
   const { say } = useWords();

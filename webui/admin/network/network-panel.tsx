@@ -5,20 +5,20 @@ import { useDisclosure } from "@mantine/hooks";
 import { IconChevronDown, IconChevronUp, IconInfoCircle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { NetworkView } from "#features/network/routes/network.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { SettingGroupLink, SettingLink } from "../parts/settings/setting-link.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";
-import { networkQuery } from "./queries.ts";
-import { SettingGroupLink, SettingLink } from "../parts/setting-link.tsx";
 import { NetworkHosts } from "./network-hosts.tsx";
-import { Section } from "../parts/section.tsx";
+import { networkQuery } from "./queries.ts";
 
 /** With `brief`, shows only the address and clock until the user expands the details. */
 export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {

@@ -1,9 +1,10 @@
 // Network and time page. It uses the same panel as the setup wizard.
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { NetworkPanel } from "./network-panel.tsx";
+
 import { Box } from "@mantine/core";
-import { LinkButton } from "../../shared/links.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { NetworkPanel } from "./network-panel.tsx";
 
 export function NetworkPage() {
   const { say } = useWords();

@@ -1,10 +1,10 @@
 // Lists what may travel unencrypted, and leads to the setting that makes the pages TLS only.
 import { Anchor, List, Text } from "@mantine/core";
-import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
+import type { CertificateView } from "#features/network/routes/certificate.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 export function PlainTrafficSection({
   view: { unencrypted, encryptedOrigin },

@@ -1,16 +1,13 @@
 // Lists the computers whose CUPS refuses a new certificate, and holds a change back once to show them.
 import { Alert, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import type {
-  CertificateChangeBody,
-  CertificateView,
-} from "../../../daemon/features/network/routes/certificate.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import type { HostCheck } from "../parts/uncovered-hosts.tsx";
+import type { CertificateChangeBody, CertificateView } from "#features/network/routes/certificate.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import type { HostCheck } from "../parts/settings/uncovered-hosts.tsx";
 
 interface Props {
   readonly hosts: CertificateView["stoppedComputers"];

@@ -6,16 +6,16 @@ import type {
   MailTrialResult,
   OAuthSetup,
   OAuthSetupView,
-} from "../../../daemon/features/notifications/routes/mail-oauth.ts";
-import { buildExchangeCommands, googleMailScope } from "../../../daemon/words/mail-oauth.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/cloud-secrets.tsx";
+} from "#features/notifications/routes/mail-oauth.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { buildExchangeCommands, googleMailScope } from "#words/problems/mail-oauth.ts";
+import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/settings/cloud-secrets.tsx";
 
 type Field = Exclude<keyof OAuthSetup, "provider">;
 type Draft = Readonly<Record<Field, string>>;

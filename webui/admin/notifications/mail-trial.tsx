@@ -2,15 +2,15 @@
 import { Group, List, Stack, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { MailStateView } from "../../../daemon/features/notifications/routes/mail.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { MailStateView } from "#features/notifications/routes/mail.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { mailQuery } from "./queries.ts";
 
 const maxShown = 10;

@@ -1,16 +1,16 @@
 // Says that people with several activities are not asked which one pays, and offers to have them asked.
 import { Alert, Group } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { maxItemsOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { describeOutcome } from "./bulk-result.ts";
-import { fetchAllPages } from "./paging.ts";
+import type { UserView } from "#features/people/routes/users.ts";
+import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxItemsOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { describeOutcome } from "./lists/bulk-result.ts";
+import { fetchAllPages } from "./lists/paging.ts";
 import { Allowed } from "./permissions.tsx";
 
 const maxPerAct = maxItemsOf("POST /api/v1/users/acts", "users");

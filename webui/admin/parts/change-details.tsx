@@ -2,7 +2,7 @@
 // list is folded in the middle.
 import { Anchor } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 
 const maxUnfolded = 12;
 const shownAtEachEnd = 3;

@@ -1,9 +1,9 @@
 // Offers the classes that came in as departments wherever a group is picked, and makes the group of one that is
 // picked.
 import { useQuery } from "@tanstack/react-query";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { foldForSearch } from "#words/index.ts";
 import { usePermissions } from "./permissions.tsx";
 import { unitsQuery, unitTitle } from "./unit-kinds.ts";
 

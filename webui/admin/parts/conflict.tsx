@@ -4,11 +4,11 @@ import { Alert, Button, Group, Stack, Table, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { createContext, type ReactNode, useContext, useState } from "react";
-import { Problem } from "../../shared/api.ts";
-import { Form, type FormAction } from "../../shared/form.tsx";
-import { refetchAll } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { Problem } from "#shared/api.ts";
+import { Form, type FormAction } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { refetchAll } from "#shared/queries.ts";
 
 export interface ConflictField {
   readonly label: string;

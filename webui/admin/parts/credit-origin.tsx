@@ -1,10 +1,10 @@
 // Asks whether credit is taken, offered or carried over, with a sentence on what each means.
 import { Radio, Stack } from "@mantine/core";
 import type { ComponentProps } from "react";
-import type { ImportQuery } from "../../../daemon/features/lists/routes/imports.ts";
-import { callApi } from "../../shared/api.ts";
-import { TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ImportQuery } from "#features/lists/routes/imports.ts";
+import { callApi } from "#shared/api.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 
 export type CreditOrigin = NonNullable<ImportQuery["creditAs"]>;
 

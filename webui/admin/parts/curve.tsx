@@ -3,14 +3,9 @@
 import { VisuallyHidden } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
 import { type KeyboardEvent, type PointerEvent, useId, useState } from "react";
-import {
-  buildCurvePath,
-  type ChartValues,
-  listAxisTicks,
-  placeChartLines,
-} from "../../../daemon/words/chart.ts";
-import { formatRoundMoney } from "../../../daemon/words/format.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { buildCurvePath, type ChartValues, listAxisTicks, placeChartLines } from "#words/chart.ts";
+import { formatRoundMoney } from "#words/format.ts";
 import classes from "./curve.module.css";
 
 export interface CurvePoint extends ChartValues {

@@ -1,6 +1,6 @@
 // Names of days in charts and lists.
-import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
-import type { Words } from "../../shared/words.tsx";
+import type { DayView } from "#features/reports/routes/overview.ts";
+import type { Words } from "#shared/languages/words.tsx";
 
 /** Formats a day with its weekday and month, in the user's language. */
 export const formatLongDay = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>

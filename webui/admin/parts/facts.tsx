@@ -4,11 +4,11 @@ import type { UseFormInput } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { refetchAll } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { refetchAll } from "#shared/queries.ts";
 import classes from "./facts.module.css";
 
 interface FactsProps {

@@ -1,5 +1,5 @@
 // The steps of the setup wizard, and their addresses.
-import type { FirstStepView } from "../../../daemon/features/first-run/routes/first-run.ts";
+import type { FirstStepView } from "#features/first-run/routes/first-run.ts";
 
 export type StepName = FirstStepView["step"];
 

@@ -1,12 +1,12 @@
 // Tests the library system with a patron's card, and shows what was read.
 import { Text } from "@mantine/core";
-import type { ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { ErrorAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ServiceView } from "#features/diagnosis/routes/services.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert } from "#shared/layout/states.tsx";
 import { Facts } from "./facts.tsx";
 
 export const noCard = { barcode: "", pin: "" };

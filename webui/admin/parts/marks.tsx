@@ -1,9 +1,9 @@
 // Small graphics shown beside a text: a person's initials, an icon on a tinted background, a count.
 import { Group, Text } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
-import type { Tone } from "../../shared/theme.ts";
-import { toneIcons } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { toneIcons } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
 import classes from "./marks.module.css";
 
 export function Initials({ name, isLarge }: { readonly name: string; readonly isLarge?: boolean }) {

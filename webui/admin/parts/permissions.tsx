@@ -1,10 +1,10 @@
 // Checks the signed-in user's permissions, so that the console hides what they may not do.
 import { createContext, type ReactNode, use } from "react";
-import type { SessionView } from "../../../daemon/features/sign-in/routes/session.ts";
-import { useSession } from "../../shared/session.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useApi } from "../../shared/queries.ts";
+import type { SessionView } from "#features/sign-in/routes/session.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
 
 /** Everybody has `money.shown`, except at a place that charges nothing and holds no money. */
 export type Permission = SessionView["permissions"][number] | "money.shown";

@@ -1,8 +1,9 @@
 // Queries shared by several console pages. Each has one cache key, so a list that two pages use is fetched
 // once.
-import { sortByName } from "../../shared/names.ts";
-import { apiQuery } from "../../shared/queries.ts";
+
 import { useQuery } from "@tanstack/react-query";
+import { sortByName } from "#shared/names.ts";
+import { apiQuery } from "#shared/queries.ts";
 
 /**
  * Polling interval for values such as memory and disk use, which change without an event. Everything else is

@@ -2,8 +2,8 @@
 import { ActionIcon, Menu } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { useWords } from "../../shared/words.tsx";
-import { type Crumb, Crumbs, useDocumentTitle } from "./page-head.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { type Crumb, Crumbs, useDocumentTitle } from "./frame/page-head.tsx";
 import classes from "./record.module.css";
 
 interface RecordHeadProps {

@@ -1,11 +1,11 @@
 // Records a device's answers, and shows the whole file before it is downloaded.
 import { Button, Code, Stack, Text } from "@mantine/core";
 import { useEffect } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "./drawer.tsx";
+import { useAction } from "#shared/actions.ts";
+import { downloadBlob, fetchFile } from "#shared/download.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { AsideButton } from "./frame/drawer.tsx";
 
 interface Props {
   readonly device: `${"printers" | "copiers" | "scanning/scanners"}/${string}`;

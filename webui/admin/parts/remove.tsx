@@ -1,8 +1,8 @@
 // Button that deletes the item being shown, such as a queue, and offers an undo.
-import { useAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 
 interface Props {
   readonly act: () => Promise<unknown>;

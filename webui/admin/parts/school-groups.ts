@@ -1,7 +1,7 @@
 // Tells pages which groups hold a school's pupils and staff.
 import { createContext, useContext } from "react";
-import type { Answer } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
+import type { Answer } from "#shared/api.ts";
+import { useApi } from "#shared/queries.ts";
 
 /** Lets the setup wizard offer groups that do not exist yet. */
 export const SchoolGroupsContext = createContext<Answer<"GET /api/v1/school"> | undefined>(undefined);

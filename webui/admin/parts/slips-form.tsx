@@ -2,16 +2,16 @@
 import { Alert, Button, Checkbox, Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconDownload, IconMail } from "@tabler/icons-react";
 import { useState } from "react";
-import type { SkippedSlip, SlipResult } from "../../../daemon/features/people/routes/slips.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi, Problem } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { downloadBlob } from "../../shared/download.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "./drawer.tsx";
-import { useIsServiceOn } from "./services-on.ts";
+import type { SkippedSlip, SlipResult } from "#features/people/routes/slips.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi, Problem } from "#shared/api.ts";
+import { downloadBlob } from "#shared/download.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { AsideButton } from "./frame/drawer.tsx";
+import { useIsServiceOn } from "./settings/services-on.ts";
 
 const maxShownNames = 8;
 /** More people than a class are not reset one by one. */

@@ -2,9 +2,9 @@
 import { Text } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
 import { createContext, type ReactNode, use, useId } from "react";
+import { PageLink } from "#shared/links.tsx";
 import { Glyph } from "./marks.tsx";
 import classes from "./task-card.module.css";
-import { PageLink } from "../../shared/links.tsx";
 
 const TitleId = createContext("");
 

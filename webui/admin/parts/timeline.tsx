@@ -1,8 +1,8 @@
 // A record's timeline: what happened, newest first, one line each.
 import type { Icon } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import type { Tone } from "../../shared/theme.ts";
+import type { Tone } from "#shared/layout/theme.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
 import classes from "./timeline.module.css";
 
 interface TimelineProps {

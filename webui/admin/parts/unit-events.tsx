@@ -2,9 +2,9 @@
 import { Text } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import type { ComponentProps } from "react";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { UnitView } from "#features/people/routes/units.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { ChangeDetails } from "./change-details.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { slowPollMs } from "./queries.ts";

@@ -1,10 +1,10 @@
 // Console URLs and API calls for units: sites, groups, departments and activities, which all share one shape.
 import { queryOptions } from "@tanstack/react-query";
-import type { UnitChange, UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { callApi } from "../../shared/api.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { apiQuery, derivedKey } from "../../shared/queries.ts";
-import { fetchAllPages } from "./paging.ts";
+import type { UnitChange, UnitView } from "#features/people/routes/units.ts";
+import { callApi } from "#shared/api.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { apiQuery, derivedKey } from "#shared/queries.ts";
+import { fetchAllPages } from "./lists/paging.ts";
 
 export type UnitKind = UnitView["kind"];
 

@@ -3,10 +3,10 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQueries } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { toSearch } from "../../shared/limits.ts";
-import { apiQuery, useApi } from "../../shared/queries.ts";
+import type { UnitView } from "#features/people/routes/units.ts";
+import { toSearch } from "#shared/limits.ts";
+import { apiQuery, useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
 import { usePermissions } from "./permissions.tsx";
 import { type UnitKind, unitsRoute, unitTitle } from "./unit-kinds.ts";
 

@@ -1,5 +1,10 @@
 // Builds the URLs of individual users, printers, jobs and other items in the admin console.
-import { advancedUrl, findSettingGroup, type SettingGroupName, settingGroups } from "./setting-groups.ts";
+import {
+  advancedUrl,
+  findSettingGroup,
+  type SettingGroupName,
+  settingGroups,
+} from "./settings/setting-groups.ts";
 
 export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
 export const printerUrl = (name: string): string => `/admin/printers/${encodeURIComponent(name)}`;

@@ -2,8 +2,8 @@
 import { Input } from "@mantine/core";
 import { type ReactNode, useRef, useState } from "react";
 import { useSearchParams } from "wouter";
-import type { Bound } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { ProblemOrConflict } from "./conflict.tsx";
 import { EditableFact, FactForm } from "./facts.tsx";
 

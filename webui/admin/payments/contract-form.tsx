@@ -1,25 +1,22 @@
 // Form for a contract with a payment provider: the provider's own fields, the top-up amounts, and the URLs to
 // register with the provider.
 import { Alert, Group, Stack, Text } from "@mantine/core";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { SwitchField } from "../../shared/choices.tsx";
-import { bindParts, type Fields, useFields } from "../../shared/fields.ts";
-import { type Bound, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
 import { IconAddressBook } from "@tabler/icons-react";
-import type {
-  PaymentContractView,
-  PaymentProviderView,
-} from "../../../daemon/features/payments/routes/contracts.ts";
-import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { SelectField } from "../../shared/select-field.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { PaymentContractView, PaymentProviderView } from "#features/payments/routes/contracts.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { bindParts, type Fields, useFields } from "#shared/forms/fields.ts";
+import { type Bound, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { formatAmount, readAmount } from "#words/format.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/inputs/name-input.tsx";
 import { TrialChecks } from "./trial-checks.tsx";
 
 interface Props {

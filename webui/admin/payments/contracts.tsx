@@ -1,17 +1,14 @@
 // Page of the contracts with payment providers.
 import { Text } from "@mantine/core";
-import type {
-  PaymentContractView,
-  PaymentProviderView,
-} from "../../../daemon/features/payments/routes/contracts.ts";
-import { AddButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { PaymentContractView, PaymentProviderView } from "#features/payments/routes/contracts.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
 export function PaymentContractsPage() {

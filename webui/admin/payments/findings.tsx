@@ -1,21 +1,21 @@
 // Lists online payments that no box could enter in the ledger, with a form in which an administrator resolves
 // each.
 import { Divider, Radio, Stack, Table, Text, Title } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
 import { useState } from "react";
-import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import classes from "../../shared/table.module.css";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
+import type { PaymentFindingView } from "#features/payments/routes/payment-findings.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import classes from "#shared/tables/table.module.css";
 import { Facts } from "../parts/facts.tsx";
+import { Aside, useAside } from "../parts/frame/drawer.tsx";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 /** Only this many of the oldest unresolved payments are shown; newer ones appear as these are resolved. */
 const maxShown = 20;

@@ -2,24 +2,24 @@
 // the provider's statement.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
-import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useTableView } from "../../shared/table-view.ts";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
+import type { PaymentView } from "#features/payments/routes/payments.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { useTableView } from "#shared/tables/table-view.ts";
 import { Facts } from "../parts/facts.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { PaymentFindings } from "./findings.tsx";
 import { PaymentReversal } from "./reversal.tsx";
 import { StatementReconciliation } from "./statement.tsx";
-import { Allowed } from "../parts/permissions.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 const pageSize = 1_000;
 /**

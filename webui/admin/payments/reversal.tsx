@@ -1,14 +1,14 @@
 // Takes back a user's credit after the bank reversed the payment for it. This is for cases where the box can
 // no longer query the payment provider about that payment.
 import { Divider } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import type { PaymentView } from "#features/payments/routes/payments.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 export function PaymentReversal({
   payment: { id, amount: paid, reversed = 0 },

@@ -1,18 +1,15 @@
 // Reconciles a provider's statement with the recorded payments and lists the differences.
 import { Alert, Group, List } from "@mantine/core";
-import type {
-  PaymentDifferenceView,
-  StatementComparison,
-} from "../../../daemon/features/payments/routes/payments.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { sendFile } from "../../shared/send-file.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import type { PaymentDifferenceView, StatementComparison } from "#features/payments/routes/payments.ts";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { sendFile } from "#shared/send-file.ts";
+import { UploadButton } from "../parts/inputs/file-inputs.tsx";
+import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { UploadButton } from "../parts/file-inputs.tsx";
 
 /** Shows one upload button per contract, because each provider has its own statement file. */
 export function StatementReconciliation() {

@@ -1,8 +1,8 @@
 // Shows the results of testing a payment contract: which checks failed, passed, or could not be verified.
 import { List, Stack, Text } from "@mantine/core";
-import type { ContractTrialView } from "../../../daemon/features/payments/routes/contracts.ts";
-import { StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ContractTrialView } from "#features/payments/routes/contracts.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
 
 const tones = { failed: "needs", proven: "ready", unproven: "unknown" } as const;
 

@@ -1,19 +1,19 @@
 // The buttons in the header of a user's page, and the menu of rare or destructive actions.
 import { Button, Menu } from "@mantine/core";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { useAddressParams } from "../../shared/address.ts";
-import { callApi } from "../../shared/api.ts";
-import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useAction } from "#shared/actions.ts";
+import { useAddressParams } from "#shared/address.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useSession } from "#shared/sign-in/session.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { MoreMenu } from "../parts/record.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { CloseAccountForm } from "./account-close.tsx";
+import { MoreMenu } from "../parts/record.tsx";
 import { useRights } from "../who-may-what/user-rights.tsx";
+import { CloseAccountForm } from "./account-close.tsx";
 
 interface Props {
   readonly user: UserView;

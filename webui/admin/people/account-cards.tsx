@@ -3,16 +3,16 @@ import { ActionIcon, Button, Checkbox, Group, Stack, Text } from "@mantine/core"
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { minLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { ExpiryInput } from "../parts/expiry-input.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { minLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
 import { EditableFact } from "../parts/facts.tsx";
+import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 
 export function CardsFact({ user }: { readonly user: UserView }) {
   const { say, when } = useWords();

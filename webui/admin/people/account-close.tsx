@@ -1,12 +1,12 @@
 // Form that closes an account for good. It lists what will be lost and asks for the login as confirmation.
 import { List } from "@mantine/core";
 import { useLocation } from "wouter";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { EndingKeys } from "../parts/ending-keys.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EndingKeys } from "../parts/inputs/ending-keys.tsx";
 import { accountUrl } from "../parts/urls.ts";
 
 export function CloseAccountForm({ user }: { readonly user: UserView }) {

@@ -1,10 +1,10 @@
 // Shows and edits the people who may print a user's documents.
 import { Button } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi } from "../../shared/api.ts";
-import { Delegations } from "../../shared/delegations.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { callApi } from "#shared/api.ts";
+import { Delegations } from "#shared/delegations.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { EditableFact } from "../parts/facts.tsx";
 
 export function AccountDelegations({ user: { login } }: { readonly user: UserView }) {

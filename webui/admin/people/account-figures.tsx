@@ -1,13 +1,13 @@
 // The row of figures on a user's page: who pays, the credit, and what is left of the quotas.
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { describeNextPages } from "../../../daemon/words/print-terms.ts";
-import { CreditParts, UsableNotice } from "../../shared/credit-parts.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import { useRights } from "../who-may-what/user-rights.tsx";
-import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { CreditParts, UsableNotice } from "#shared/money/credit-parts.tsx";
+import { useApi } from "#shared/queries.ts";
+import { purseAmount } from "#words/money/purses.ts";
+import { describeNextPages } from "#words/printing/print-terms.ts";
 import { Figure, Figures } from "../parts/record.tsx";
-import { purseAmount } from "../../../daemon/words/purses.ts";
+import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
+import { useRights } from "../who-may-what/user-rights.tsx";
 
 interface Props {
   readonly user: UserView;

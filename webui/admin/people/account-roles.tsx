@@ -1,14 +1,14 @@
 // Shows and edits a user's roles, and the sites and departments to which the roles apply.
 import { Checkbox, TagsInput } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi } from "../../shared/api.ts";
-import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
-import { useSession } from "../../shared/session.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useState } from "react";
+import type { UserView } from "#features/people/routes/users.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
-import { useState } from "react";
 
 type Role = UserView["roles"][number];
 const offeredRoles = {

@@ -1,18 +1,18 @@
 // A user's cards, code, PIN and password. The box stores only hashes, so they can be replaced but never
 // shown.
 import { Stack } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { formatLastWholeDay } from "../../../daemon/words/format.ts";
-import { useAction, useToast } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { PasswordField, TextField } from "../../shared/form.tsx";
-import { maxLengthOf, minLengthOf, newPasswordProps } from "../../shared/limits.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords, useZone } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useAction, useToast } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { PasswordField, TextField } from "#shared/forms/form.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf, minLengthOf, newPasswordProps } from "#shared/limits.ts";
+import { formatLastWholeDay } from "#words/format.ts";
 import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 import { giveOneSlip, SlipsButton } from "../parts/slips-form.tsx";
 import { ValueFact } from "../parts/value-fact.tsx";
 import { UserLocks } from "../sign-in/locks.tsx";

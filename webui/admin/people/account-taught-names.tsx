@@ -1,10 +1,10 @@
 // The computers whose user names a person has claimed.
-import { callApi } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { TaughtNames } from "../../shared/taught-names.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { TaughtNames } from "#shared/taught-names.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 
 export function AccountTaughtNames({ login }: { readonly login: string }) {
   const { say } = useWords();

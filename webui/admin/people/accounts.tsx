@@ -2,13 +2,13 @@
 // filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
 import { SegmentedControl } from "@mantine/core";
 import { Redirect, useSearchParams } from "wouter";
-import { AddButton } from "../../shared/buttons.tsx";
-import { ActivityOffer } from "../parts/activity-offer.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { UserImportButton } from "../lists/import-people.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
+import { Aside, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AddAccountForm } from "./add-account.tsx";
 import { AddGuestButton } from "./add-guest.tsx";

@@ -1,12 +1,12 @@
 // Shows what an action on many people would change for whom, before it runs.
 import { Paper, ScrollArea, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import type { ActPreview } from "../../../daemon/features/people/routes/user-acts.ts";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import type { Body } from "../../shared/api.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ActPreview } from "#features/people/routes/user-acts.ts";
+import type { UserView } from "#features/people/routes/users.ts";
+import type { Body } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 
 export type UserAct = Body<"POST /api/v1/users/acts">["what"];
 

@@ -3,19 +3,19 @@
 import { Button, Text } from "@mantine/core";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction, useToast } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AdvancedSection } from "../parts/advanced.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useAction, useToast } from "#shared/actions.ts";
+import { callApi, newIdempotencyKey } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { bookFirstCredit } from "../parts/credit-origin.tsx";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { giveOneSlip } from "../parts/slips-form.tsx";
 import { accountUrl } from "../parts/urls.ts";
-import { IdentityFields, RareFields } from "./newcomer-fields.tsx";
 import { addNewcomer, emptyNewcomer } from "./newcomer.ts";
+import { IdentityFields, RareFields } from "./newcomer-fields.tsx";
 
 interface Props {
   /** The terminal whose reader fills in the card. */

@@ -2,23 +2,23 @@
 import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
-import type { GuestView } from "../../../daemon/features/people/routes/guests.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useLinkOrigin } from "../../shared/establishment-mark.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { formatLocalTime, parseLocalTime } from "../../shared/time-zone.ts";
-import { useWords, useZone } from "../../shared/words.tsx";
+import type { GuestView } from "#features/people/routes/guests.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { Facts } from "../parts/facts.tsx";
-import classes from "../parts/slip.module.css";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import classes from "../parts/slip.module.css";
 
-const QrCode = lazy(() => import("../../shared/qr-code.tsx"));
+const QrCode = lazy(() => import("#shared/qr-code.tsx"));
 
 const shortestVisitMs = 60 * 60_000;
 

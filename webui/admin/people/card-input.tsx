@@ -1,10 +1,10 @@
 // Field for a card's number: typed, or read by a terminal's reader while the field is shown.
 import { Text } from "@mantine/core";
 import { useEffect, useRef, useState } from "react";
-import { callApi } from "../../shared/api.ts";
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
+import { callApi } from "#shared/api.ts";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 
 export function CardInput({ reader, ...field }: Bound<string> & { readonly reader: string | undefined }) {
   const { say } = useWords();

@@ -1,8 +1,8 @@
 // Button that offers credit to the selected users, or to all members of a unit.
 import { IconGift } from "@tabler/icons-react";
-import type { Gift } from "../../../daemon/features/credit/routes/gifts.ts";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
+import type { Gift } from "#features/credit/routes/gifts.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { GiftForm } from "./gift-form.tsx";
 

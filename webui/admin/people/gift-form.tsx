@@ -1,17 +1,17 @@
 // Form that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
 import { Text } from "@mantine/core";
-import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { type Body, callApi, newIdempotencyKey } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { maxItemsOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
+import type { Gift, GiftResult } from "#features/credit/routes/gifts.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { type Body, callApi, newIdempotencyKey } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { maxItemsOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import { ReasonInput } from "../parts/inputs/reason-input.tsx";
+import { assertUndone, describeOutcome } from "../parts/lists/bulk-result.ts";
 
 const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
 

@@ -2,21 +2,21 @@
 import { ActionIcon, Button, Group, Text } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useLocation } from "wouter";
-import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UnitDetails } from "#features/people/routes/units.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { foldForSearch } from "#words/index.ts";
 import { useDepartmentGroup } from "../parts/class-groups.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { GroupInput } from "../parts/unit-input.tsx";
-import { useUnitNames } from "../parts/unit-names.ts";
 import { saveUnit, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
-import { PageLink } from "../../shared/links.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 
 interface Move {
   readonly child: string;

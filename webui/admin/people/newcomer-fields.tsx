@@ -1,21 +1,21 @@
 // The fields of the form that adds a person: what a class list says of somebody, and the rarer ones.
 import { SegmentedControl, SimpleGrid, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { personFields } from "../../../daemon/words/person-fields.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import type { Fields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import type { Fields } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { personFields } from "#words/person-fields.ts";
 import { CreditOriginInput, newCreditOrigins } from "../parts/credit-origin.tsx";
+import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { CardInput } from "./card-input.tsx";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
-import { Allowed } from "../parts/permissions.tsx";
 
 interface Props {
   readonly form: Fields<Newcomer>;

@@ -1,5 +1,5 @@
 // The values of the form that adds a person, and the requests that save them.
-import { callApi } from "../../shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import type { NewCreditOrigin } from "../parts/credit-origin.tsx";
 import type { useSchoolGroups } from "../parts/school-groups.ts";
 

@@ -1,10 +1,10 @@
 // Says that a person is in no group, and adds them to the place's public or its staff with one press.
 import { Alert, Group, Text } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";

@@ -1,6 +1,6 @@
 // Console pages for users, groups, departments, activities and sites.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 import { unitListTitle, unitListUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
 

@@ -1,10 +1,10 @@
 // Says which credentials keep some of a user's rights on hold, and confirms their cards and personal addresses.
 import { Alert, Stack, Text } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RightsOnHold({ user: { login, untrusted } }: { readonly user: UserView }) {

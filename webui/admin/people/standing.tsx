@@ -1,7 +1,7 @@
 // Shows a short status that says whether a person can print now.
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
 
 const tones = {
   closed: "unknown",

@@ -1,8 +1,8 @@
 // A job that was finished at another printer, as one event of a timeline.
-import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { endedJobUrl, jobUrl } from "../parts/urls.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 /** Keeps only the newest entry of each job that has several parts. */
 export const foldParts = (entries: readonly TimelineEntry[]): TimelineEntry[] =>

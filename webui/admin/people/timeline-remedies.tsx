@@ -1,14 +1,14 @@
 // The buttons that fix the problem of an event in a user's timeline.
 import { Button } from "@mantine/core";
-import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Allowed, type Permission, usePermissions } from "../parts/permissions.tsx";
 import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
-import { LinkButton } from "../../shared/links.tsx";
 
 const isLive = ({ state, remedy }: TimelineEntry): boolean =>
   state === "waiting" ||

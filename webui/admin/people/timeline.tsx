@@ -13,21 +13,21 @@ import {
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { callApi } from "../../shared/api.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { derivedKey } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { derivedKey } from "#shared/queries.ts";
+import { nameActor } from "#words/actors.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
-import { usePages } from "../parts/paging.ts";
+import { usePages } from "../parts/lists/paging.ts";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { foldParts, JobParts } from "./timeline-parts.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 /**
  * The first page is short, so that it fits on the screen together with the waiting jobs that the box adds.

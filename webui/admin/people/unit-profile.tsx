@@ -2,22 +2,22 @@
 import { Menu } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
-import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useAction } from "../../shared/actions.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
+import { useAction } from "#shared/actions.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { clusterQuery } from "../cluster/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
-import { MoreMenu } from "../parts/record.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
+import { TextareaField } from "../parts/inputs/textarea-field.tsx";
+import { UnitInput, UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
-import { Section } from "../parts/section.tsx";
-import { TextareaField } from "../parts/textarea-field.tsx";
-import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
-import { useUnitNames } from "../parts/unit-names.ts";
+import { MoreMenu } from "../parts/record.tsx";
 import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
 
 interface Props {

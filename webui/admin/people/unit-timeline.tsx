@@ -1,15 +1,15 @@
 // Timeline of a site, group, department or activity: what its people printed, and who changed its settings.
 import { Skeleton, Stack } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { UnitView } from "#features/people/routes/units.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
 import { formatJobTitle } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { maxEvents, RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView }) {
   const words = useWords();

@@ -1,18 +1,18 @@
 // Page that lists who printed without an account. Those with money left come first.
-import type { VisitorView } from "../../../daemon/features/people/routes/visits.ts";
-import { callApi } from "../../shared/api.ts";
-import { toSearch } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { derivedKey } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useTableView } from "../../shared/table-view.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { fetchAllPages, usePages } from "../parts/paging.ts";
+import type { VisitorView } from "#features/people/routes/visits.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
+import { PageLink } from "#shared/links.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { derivedKey } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { useTableView } from "#shared/tables/table-view.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { fetchAllPages, usePages } from "../parts/lists/paging.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { accountUrl } from "../parts/urls.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 const moneyColumns = ["paidAt", "spent", "left", "refund"];
 

@@ -1,24 +1,24 @@
 // Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
 // the papers and bindings that the print room offers.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
-import { orderStateKeyOf } from "../../../daemon/words/order-state.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import type { Tone } from "../../shared/theme.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
+import type { OrderView } from "#features/print-room/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton, ActionRow } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import type { Tone } from "#shared/layout/theme.ts";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { formatDay } from "#words/format.ts";
+import { orderStateKeyOf } from "#words/printing/order-state.ts";
 import { Facts } from "../parts/facts.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { TextareaField } from "../parts/textarea-field.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
 export function OrdersPage() {

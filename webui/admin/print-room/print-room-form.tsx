@@ -1,14 +1,14 @@
 // Form for the print room's settings: whether it accepts orders, and its papers and bindings with their
 // prices.
-import { useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { bindParts, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import { RowList } from "../parts/row-list.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { bindParts, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RowList } from "../parts/lists/row-list.tsx";
 
 type PrintRoom = Answer<"GET /api/v1/print-room">;
 type Option = PrintRoom["papers"][number];

@@ -2,13 +2,13 @@
 // that is uploaded here or sent by a script.
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import type { PrintLogAnswer } from "../../../daemon/features/print-servers/routes/print-servers.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { downloadBlob } from "../../shared/download.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import type { PrintLogAnswer } from "#features/print-servers/routes/print-servers.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { downloadBlob } from "#shared/download.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 
 /** The page log format to set in CUPS. Debian leaves this setting empty, which turns the page log off. */
 const pageLogFormat =

@@ -1,11 +1,11 @@
 // Section for existing print servers: either redirect their queues through the box, or only count their pages.
 import { Group, Stack } from "@mantine/core";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
 import { WindowsServer } from "./windows-server.tsx";
 

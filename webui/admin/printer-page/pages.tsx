@@ -1,6 +1,6 @@
 // The page of one printer. It has its own folder because it shows jobs and terminals, which build on printers.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { RecordPage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { RecordPage } from "../parts/frame/console-page.ts";
 
 export const printerRecords: readonly RecordPage[] = [
   {

@@ -1,13 +1,13 @@
 // The jobs that wait for a printer, or those that ended there.
 import { Stack } from "@mantine/core";
 import { useMemo } from "react";
-import { DataTable } from "../../shared/table.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { DataTable } from "#shared/tables/table.tsx";
 import { Filters, jobEnds, useFilters } from "../jobs/filters.tsx";
 import { buildJobColumns } from "../jobs/job-columns.tsx";
 import { JobAside } from "../jobs/job-drawer.tsx";
 import { useJobs } from "../jobs/use-jobs.ts";
-import { useAside } from "../parts/drawer.tsx";
+import { useAside } from "../parts/frame/drawer.tsx";
 
 const columnKeys = {
   waiting: ["title", "number", "user", "state", "pages", "since"],

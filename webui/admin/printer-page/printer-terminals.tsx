@@ -1,19 +1,19 @@
 // The terminals at which people release their documents for a printer, with their devices and screens.
 import { SimpleGrid, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { EmptyState } from "../../shared/empty.tsx";
-import { LongSelect } from "../../shared/long-select.tsx";
-import { PendingPage } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton, useAside } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import { LongSelect } from "#shared/forms/long-select.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EmptyState } from "#shared/layout/empty.tsx";
+import { PendingPage } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { AsideButton, useAside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { UnlessShared } from "../parts/permissions.tsx";
 import { terminalUrl } from "../parts/urls.ts";
 import { placesQuery } from "../terminals/queries.ts";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
-import { UnlessShared } from "../parts/permissions.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const { say } = useWords();

@@ -5,16 +5,16 @@ import { IconCircleCheck, IconCircleCheckFilled, IconPrinter, IconSearch } from 
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useLocation } from "wouter";
-import type { FoundPrinter } from "../../../daemon/features/printers/routes/discovery.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { derivedKey } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { FoundPrinter } from "#features/printers/routes/discovery.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { derivedKey } from "#shared/queries.ts";
 import { printerUrl } from "../parts/urls.ts";
 import classes from "./find-printer.module.css";
 

@@ -1,8 +1,8 @@
 // Lists a printer's open ports, through which users could print without going through the box. Renders
 // nothing if there are none.
 import { Box, Text, Title } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 
 export function OpenPorts({ printer }: { readonly printer: string }) {
   const { say, language } = useWords();

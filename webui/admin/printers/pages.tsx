@@ -1,6 +1,6 @@
 // Console pages for printers, queues and prices.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 import { printerUrl, queueUrl } from "../parts/urls.ts";
 
 export const printerPages: readonly ConsolePage[] = [
@@ -43,7 +43,7 @@ export const queuePages: readonly ConsolePage[] = [
       { codes: ["overrun", "overrun-unowned"], label: "admin.fix.overrun" },
       { codes: ["printer-without-queue"], label: "admin.fix.choose-queue" },
     ],
-    Page: lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage)),
+    Page: lazySection(() => import("./queues/queues.tsx").then((file) => file.QueuesPage)),
   },
 ];
 
@@ -55,6 +55,6 @@ export const pricePages: readonly ConsolePage[] = [
     permissions: ["local.change"],
     help: "prices",
     fixes: [{ codes: ["no-price"], label: "admin.fix.price", at: () => "/admin/prices?add=1" }],
-    Page: lazySection(() => import("./prices.tsx").then((file) => file.PricesPage)),
+    Page: lazySection(() => import("./prices/prices.tsx").then((file) => file.PricesPage)),
   },
 ];

@@ -1,12 +1,12 @@
 // Section of the queues page: who still prints without encryption.
 import { Box, Table, Text } from "@mantine/core";
-import type { PlainPrintingView } from "../../../daemon/features/jobs/routes/encryption.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { PlainPrintingView } from "#features/jobs/routes/encryption.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 export function PlainPrinting() {
   const { say, when } = useWords();

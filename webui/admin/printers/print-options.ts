@@ -1,6 +1,6 @@
 // Helpers for print options (tray, paper type, finishing…) across several printers.
-import type { OptionChoiceView } from "../../../daemon/features/printers/routes/print-options.ts";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import type { OptionChoiceView } from "#features/printers/routes/print-options.ts";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
 
 export type OptionName = OptionChoiceView["name"];
 

@@ -1,8 +1,8 @@
 // Multi-select for the printers of a queue or of a terminal.
 import { MultiSelect } from "@mantine/core";
-import { useWords } from "../../shared/words.tsx";
-import { usePrinters } from "../parts/queries.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import { useIsInReach } from "../parts/permissions.tsx";
+import { usePrinters } from "../parts/queries.ts";
 
 interface Props {
   readonly hint: string;

@@ -1,6 +1,7 @@
 // Queries about queues, prices and a printer's history.
-import { apiQuery } from "../../shared/queries.ts";
+
 import { useQuery } from "@tanstack/react-query";
+import { apiQuery } from "#shared/queries.ts";
 
 export const queuesQuery = apiQuery("GET /api/v1/queues", { select: ({ queues }) => queues });
 export const printerHistoryQuery = (printer: string) =>

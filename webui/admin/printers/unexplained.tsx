@@ -1,9 +1,9 @@
 // Lists, per day, the pages that a printer counted but no job accounts for. Renders nothing if the printer
 // reports no counter.
 import { Box, Text, Title } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { formatLongDay } from "../parts/day-name.ts";
 import { Facts } from "../parts/facts.tsx";
 

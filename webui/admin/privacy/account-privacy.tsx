@@ -2,18 +2,18 @@
 import { Alert, Button, Group, List, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { DownloadLink } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useSession } from "../../shared/session.tsx";
-import { dayMs } from "../../shared/time-units.ts";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { DownloadLink } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { dayMs } from "#shared/time-units.ts";
+import { formatDay } from "#words/format.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { privacyQuery } from "./privacy.tsx";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {

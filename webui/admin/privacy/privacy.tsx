@@ -1,18 +1,18 @@
 // Shows and sets how long the box keeps each kind of personal data.
 import { Alert, Anchor, Group, List, NumberInput, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
-import { maximumOf } from "../../shared/limits.ts";
-import { apiQuery } from "../../shared/queries.ts";
-import { Hint, PendingPage } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
-import { SettingGroup } from "../parts/setting-group.tsx";
-import { SettingGroupLink } from "../parts/setting-link.tsx";
+import type { PrivacyView } from "#features/privacy/routes/privacy.ts";
+import { callApi } from "#shared/api.ts";
+import { DownloadLink } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, PendingPage } from "#shared/layout/states.tsx";
+import { maximumOf } from "#shared/limits.ts";
+import { apiQuery } from "#shared/queries.ts";
+import { formatDay } from "#words/format.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
-import { callApi } from "../../shared/api.ts";
-import { DownloadLink } from "../../shared/buttons.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { SettingGroup } from "../parts/settings/setting-group.tsx";
+import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 
 const kinds = ["titles", "history", "log", "money", "backups"] as const;
 const maxDays = maximumOf("PATCH /api/v1/privacy", "history");

@@ -1,16 +1,16 @@
 // The accounting export: a closed month's totals and files, and the way to the account numbers.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { EntriesFileChoice } from "../../../daemon/features/reports/routes/bookkeeping.ts";
-import { formatMonth } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { useFields } from "../../shared/fields.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, PageSpinner, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { EntriesFileChoice } from "#features/reports/routes/bookkeeping.ts";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { downloadBlob, fetchFile } from "#shared/download.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, LoadError, PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { formatMonth } from "#words/format.ts";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { BookkeepingForm } from "./bookkeeping-form.tsx";

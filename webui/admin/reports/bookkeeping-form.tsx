@@ -1,14 +1,14 @@
 // The form for the journal code, the financial year and the account numbers of the accounting export.
 import { Button, Group, SimpleGrid, Text } from "@mantine/core";
-import type { BookkeepingView } from "../../../daemon/features/reports/routes/bookkeeping.ts";
-import { dateFormat } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { Problem } from "../../shared/api.ts";
-import { bindParts, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { SelectField } from "../../shared/select-field.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { BookkeepingView } from "#features/reports/routes/bookkeeping.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { Problem } from "#shared/api.ts";
+import { bindParts, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { dateFormat } from "#words/format.ts";
 
 interface Props {
   readonly settings: BookkeepingView;

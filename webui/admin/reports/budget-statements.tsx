@@ -1,22 +1,22 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
 import { Alert, Group, Stack, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
-import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
-import { formatMonth } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { FileButton } from "../../shared/file-links.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { StatementLinks } from "../../shared/statement-links.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { BudgetStatementView } from "#features/reports/routes/budget-statements.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { FileButton } from "#shared/file-links.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { StatementLinks } from "#shared/money/statement-links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { formatMonth } from "#words/format.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { SectionLink } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AccountingExport } from "./accounting-export.tsx";
-import { SectionLink } from "../parts/section.tsx";
 
 export function BudgetStatementsPage() {
   const { say, language } = useWords();

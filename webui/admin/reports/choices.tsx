@@ -1,10 +1,10 @@
 // A report's choices other than its period: its filters, and what its rows stand for. All are kept in the URL.
 import { Anchor, Button, Menu, NumberInput, Pill, Popover, Stack } from "@mantine/core";
 import { IconChevronDown, IconFilter2 } from "@tabler/icons-react";
-import type { ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
-import { useAddressParams } from "../../shared/address.ts";
-import { useWords } from "../../shared/words.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
+import type { ReportName, ReportView } from "#features/reports/routes/reports.ts";
+import { useAddressParams } from "#shared/address.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { ReportFilterSelect } from "./filter-select.tsx";
 import { answers } from "./report-address.ts";
 

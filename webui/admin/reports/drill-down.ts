@@ -1,6 +1,6 @@
 // Builds the link from a figure in a report to the jobs, ledger entries or faults that it sums up.
-import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
+import type { ReportView } from "#features/reports/routes/reports.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
 import { reportJobsUrl } from "../parts/urls.ts";
 import { reportUrl } from "./report-address.ts";
 

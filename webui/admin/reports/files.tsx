@@ -3,14 +3,14 @@
 import { Anchor, Button, Group, Menu, Progress, Stack, Text } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { Link } from "wouter";
-import type { ReportFileView } from "../../../daemon/features/reports/routes/report-files.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFileLinks } from "../../shared/file-links.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ReportFileView } from "#features/reports/routes/report-files.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFileLinks } from "#shared/file-links.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 import type { ReportName } from "./report-address.ts";
 
 interface FileProps {

@@ -2,7 +2,7 @@
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { useUnitNames } from "../parts/unit-names.ts";

@@ -1,20 +1,20 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
 import { Group, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
-import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
-import { allReports, mayReadReport } from "./report-address.ts";
+import type { ReportMailView } from "#features/reports/routes/report-mails.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
+import { allReports, mayReadReport } from "./report-address.ts";
 
 const roles = ["administrator", "operator", "cashier", "technician", "auditor", "director"] as const;
 

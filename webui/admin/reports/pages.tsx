@@ -1,6 +1,6 @@
 // Console pages for reports, closed months and the audit.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, MenuTab, RecordPage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage, MenuTab, RecordPage } from "../parts/frame/console-page.ts";
 import { reportListUrl, reportPath, scheduledMailsUrl } from "./report-address.ts";
 
 export const closedMonthPages: readonly ConsolePage[] = [

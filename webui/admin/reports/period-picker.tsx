@@ -3,12 +3,12 @@ import { Button, Divider, Popover } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconCalendar, IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { schoolCalendar, termKindOf } from "../../../daemon/words/calendar.ts";
-import { dateFormat } from "../../../daemon/words/format.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { useWords, useZone } from "../../shared/words.tsx";
+import { establishmentQuery } from "#shared/establishment-query.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { schoolCalendar, termKindOf } from "#words/calendar.ts";
+import { dateFormat } from "#words/format.ts";
 import { type DayRange, listPeriodPresets, type Preset } from "./periods.ts";
 
 /**

@@ -1,5 +1,5 @@
 // The reports by the question that each answers, their addresses, and who may read them.
-import type { ReportName } from "../../../daemon/features/reports/routes/reports.ts";
+import type { ReportName } from "#features/reports/routes/reports.ts";
 
 export type { ReportName };
 

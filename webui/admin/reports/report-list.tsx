@@ -10,14 +10,13 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import { Link } from "wouter";
-import { LinkButton } from "../../shared/links.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
-import { PageHead } from "../parts/page-head.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useIsServiceOn } from "../parts/services-on.ts";
-import classes from "./report-list.module.css";
+import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import {
   mayReadReport,
   type Question,
@@ -26,6 +25,7 @@ import {
   reportUrl,
   scheduledMailsUrl,
 } from "./report-address.ts";
+import classes from "./report-list.module.css";
 
 const icons = {
   cost: IconCoins,

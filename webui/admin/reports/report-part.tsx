@@ -1,9 +1,10 @@
 // Excerpt of this month's report of people, for use on another page: its largest rows and a link to the full report.
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
-import { ReportTable } from "./report-table.tsx";
+
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { reportUrl } from "./report-address.ts";
+import { ReportTable } from "./report-table.tsx";
 import { listViews } from "./views.ts";
 
 interface Props {

@@ -1,14 +1,14 @@
 // The top of a report: its main figure compared with last year, a few other figures, and a chart of the
 // months.
-import type { CostTrend, Measures } from "../../../daemon/features/reports/routes/reports.ts";
-import { describeYearChange, formatCents, formatShortMonth, nameYear } from "../../../daemon/words/costs.ts";
-import { formatMonth, formatRoundMoney } from "../../../daemon/words/format.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { CostTrend, Measures } from "#features/reports/routes/reports.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { formatMonth, formatRoundMoney } from "#words/format.ts";
+import { describeYearChange, formatCents, formatShortMonth, nameYear } from "#words/money/costs.ts";
 import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Headline } from "../parts/record.tsx";
-import { Section } from "../parts/section.tsx";
 import type { DayRange } from "./periods.ts";
 import classes from "./report.module.css";
 

@@ -1,5 +1,5 @@
 // Which of a report's columns its table shows together. Files have them all.
-import type { Measures, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import type { Measures, ReportView } from "#features/reports/routes/reports.ts";
 import { answers, type ReportName } from "./report-address.ts";
 
 export interface TableView {

@@ -1,11 +1,11 @@
 // Form that assigns an unclaimed scan to a user.
 import { Stack } from "@mantine/core";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
-import { ActionRow } from "../../shared/buttons.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionRow } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 
 export function AssignScanForm({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();

@@ -1,10 +1,10 @@
 // Turns text recognition on or off for the site, and says so if this box lacks the programs for it.
 import { Stack, Text } from "@mantine/core";
-import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { ScanningView } from "#features/scans/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RecognitionSwitch({ scanning }: { readonly scanning: ScanningView }) {

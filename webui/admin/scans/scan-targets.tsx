@@ -1,19 +1,19 @@
 // Form for where scans are delivered: the default destination, exceptions for user groups, and the shared
 // folder. The shared folder can be tested from the form.
 import { Group, type NativeSelectProps, NumberInput, Stack, Text } from "@mantine/core";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { NativeSelectField } from "../../shared/choices.tsx";
-import { bindParts, useFields } from "../../shared/fields.ts";
-import { type Bound, Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
-import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { maximumOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { GroupInput } from "../parts/unit-input.tsx";
-import { RowList } from "../parts/row-list.tsx";
-import { splitList } from "../parts/split-list.ts";
+import type { ScanningView } from "#features/scans/routes.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { bindParts, useFields } from "#shared/forms/fields.ts";
+import { type Bound, Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maximumOf } from "#shared/limits.ts";
+import { GroupInput } from "../parts/inputs/unit-input.tsx";
+import { RowList } from "../parts/lists/row-list.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
 
 type Target = ScanningView["to"];
 const MB = 1_000_000;

@@ -1,15 +1,16 @@
 // Form for a scanner: its terminal, and how its scans reach the box (eSCL, FTP or mail).
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
+
 import { useQuery } from "@tanstack/react-query";
-import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { LongSelect } from "../../shared/long-select.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { NameInput } from "../parts/name-input.tsx";
+import type { ScannerView } from "#features/scans/routes.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { LongSelect } from "#shared/forms/long-select.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { NameInput } from "../parts/inputs/name-input.tsx";
 import { terminalsQuery } from "../parts/queries.ts";
 
 export function ScannerForm({

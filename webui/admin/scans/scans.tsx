@@ -1,23 +1,23 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
 import { Anchor, Stack, Title } from "@mantine/core";
 import { useState } from "react";
-import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import type { Answer } from "../../shared/api.ts";
-import { AddButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { RecognitionNote } from "../../shared/recognition-note.tsx";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, AsideButton, drawerUrl, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { ScannerView } from "#features/scans/routes.ts";
+import type { Answer } from "#shared/api.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RecognitionNote } from "#shared/recognition-note.tsx";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { Aside, AsideButton, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { RecordingButton } from "../parts/recording.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
 import { RecognitionSwitch } from "./recognition-switch.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
-import { SettingLink } from "../parts/setting-link.tsx";
-import { RecordingButton } from "../parts/recording.tsx";
 
 type Scan = Answer<"GET /api/v1/scans">["scans"][number];
 

@@ -1,5 +1,5 @@
 // Proposes a place's region from the administrator's browser.
-import { regions } from "../../../daemon/words/place-usage.ts";
+import { regions } from "#words/place-usage.ts";
 
 /** Not every browser has `getTimeZones`. */
 type Locale = Intl.Locale & { getTimeZones?(): string[] | undefined };

@@ -1,7 +1,8 @@
 // Shows the place's year with its terms, holidays and closures.
 import { Anchor } from "@mantine/core";
 import { useState } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import { useWords, useZone } from "#shared/languages/words.tsx";
 import {
   addDays,
   dateAt,
@@ -11,14 +12,13 @@ import {
   periodOn,
   splitByMonth,
   withAssumedSummer,
-} from "../../../daemon/words/calendar.ts";
-import { dateFormat } from "../../../daemon/words/format.ts";
-import { useWords, useZone } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
+} from "#words/calendar.ts";
+import { dateFormat } from "#words/format.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
-import { ClosuresForm, HolidaysForm, PeriodsForm } from "./calendar-forms.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import classes from "./calendar.module.css";
+import { ClosuresForm, HolidaysForm, PeriodsForm } from "./calendar-forms.tsx";
 
 const forms = { year: PeriodsForm, terms: PeriodsForm, holidays: HolidaysForm, closures: ClosuresForm };
 

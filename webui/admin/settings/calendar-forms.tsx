@@ -1,9 +1,12 @@
 // The forms that change the place's year and terms, its public holidays and its closures.
 import { Alert, Fieldset, Group, Text } from "@mantine/core";
-import type {
-  EstablishmentChange,
-  EstablishmentView,
-} from "../../../daemon/features/settings/routes/establishment.ts";
+import type { EstablishmentChange, EstablishmentView } from "#features/settings/routes/establishment.ts";
+import { callApi } from "#shared/api.ts";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import { bindParts } from "#shared/forms/fields.ts";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import {
   type Calendar,
   dateAt,
@@ -14,14 +17,8 @@ import {
   maxTerms,
   type Period,
   withAssumedSummer,
-} from "../../../daemon/words/calendar.ts";
-import { dateFormat } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
-import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
-import { bindParts } from "../../shared/fields.ts";
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords, useZone } from "../../shared/words.tsx";
+} from "#words/calendar.ts";
+import { dateFormat } from "#words/format.ts";
 import { FactForm } from "../parts/facts.tsx";
 import { RowList } from "./row-list.tsx";
 

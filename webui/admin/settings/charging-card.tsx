@@ -1,14 +1,15 @@
 // The establishment's card that says whether it charges, and what a page costs it if it does not.
-import { defaultPriceName } from "../../../daemon/words/price-names.ts";
-import { callApi } from "../../shared/api.ts";
-import { PageLink } from "../../shared/links.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+
+import { callApi } from "#shared/api.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { defaultPriceName } from "#words/money/price-names.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
-import { RadioField } from "../parts/radio-field.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { usePrices } from "../printers/queries.ts";
 
 const answers = ["nothing", "yes"] as const;

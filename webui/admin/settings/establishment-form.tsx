@@ -2,19 +2,19 @@
 import { Button, FileButton, Group, Input, Paper, Skeleton, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { establishmentQuery, Mark } from "../../shared/establishment-mark.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { setAnswer } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { type Fields, useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { establishmentQuery, Mark } from "#shared/layout/establishment-mark.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { setAnswer } from "#shared/queries.ts";
+import { sayAt } from "#words/index.ts";
+import type { PlaceKind } from "#words/place-kinds.ts";
 import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-file.ts";
-import type { PlaceKind } from "../../../daemon/words/place-kinds.ts";
-import { sayAt } from "../../../daemon/words/index.ts";
 
 const maxLineLength = maxLengthOf("PUT /api/v1/establishment", "name");
 

@@ -2,8 +2,15 @@
 import { Anchor, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import type { LocaleView } from "#features/settings/routes/place.ts";
+import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
+import { bindParts } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { useApi } from "#shared/queries.ts";
 import {
   formatHoursOn,
   formatTimeOfDay,
@@ -14,23 +21,16 @@ import {
   listHoursOn,
   toLocalTime,
   weekdays,
-} from "../../../daemon/words/calendar.ts";
-import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
-import { bindParts } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
+} from "#words/calendar.ts";
 import { FactForm } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
-import { UnitsInput } from "../parts/unit-input.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { UnitsInput } from "../parts/inputs/unit-input.tsx";
+import { WeekdaysField } from "../parts/inputs/weekdays-field.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { WeekdaysField } from "../parts/weekdays-field.tsx";
-import { type CalendarFormProps, saveCalendar } from "./calendar-forms.tsx";
 import classes from "./calendar.module.css";
+import { type CalendarFormProps, saveCalendar } from "./calendar-forms.tsx";
 import { RowList } from "./row-list.tsx";
 
 export function HoursCard({ saved }: { readonly saved: EstablishmentView }) {

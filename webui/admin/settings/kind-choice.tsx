@@ -1,9 +1,9 @@
 // The five kinds of place as cards to choose from, and what another kind would change.
 import { List, Radio } from "@mantine/core";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import { describeKindChange, type PlaceKind, placeKinds } from "../../../daemon/words/place-kinds.ts";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { describeKindChange, type PlaceKind, placeKinds } from "#words/place-kinds.ts";
+import { Section } from "../parts/frame/section.tsx";
 import classes from "./kind-choice.module.css";
 
 export function KindChoice({

@@ -1,22 +1,22 @@
 // The establishment's card of languages and region.
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import { callApi } from "../../shared/api.ts";
-import { languageNames } from "../../shared/language-names.ts";
-import { Pending } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import { callApi } from "#shared/api.ts";
+import { languageNames } from "#shared/languages/language-names.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Pending } from "#shared/layout/states.tsx";
 import { placeQuery } from "../diagnosis/queries.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import {
+  describeRegion,
   LanguageFields,
-  listLanguages,
   type LocaleValues,
+  listLanguages,
   RegionFields,
   saveLocale,
   toLocaleValues,
-  describeRegion,
 } from "./locale-fields.tsx";
 
 const saveLanguages = (values: LocaleValues): Promise<EstablishmentView> =>

@@ -1,23 +1,23 @@
 // Fields for a place's languages, region, paper, currency and time zone, in the settings and in the first run.
 import { Checkbox, Group } from "@mantine/core";
 import { useMemo } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
-import { formatTime } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
-import type { Fields } from "../../shared/fields.ts";
-import { languageNames } from "../../shared/language-names.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { type Language, useWords, type Words } from "../../shared/words.tsx";
-import { waitForRestart } from "../parts/wait-for-restart.ts";
-import { toFullLanguage, allLanguages } from "../../../daemon/words/index.ts";
+import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import type { LocaleView } from "#features/settings/routes/place.ts";
+import { callApi } from "#shared/api.ts";
+import type { Fields } from "#shared/forms/fields.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { languageNames } from "#shared/languages/language-names.ts";
+import { type Language, useWords, type Words } from "#shared/languages/words.tsx";
+import { formatTime } from "#words/format.ts";
+import { allLanguages, toFullLanguage } from "#words/index.ts";
 import {
   currencyByRegion,
   type OfficePaper,
   officePapers,
   paperOfRegion,
   regions,
-} from "../../../daemon/words/place-usage.ts";
+} from "#words/place-usage.ts";
+import { waitForRestart } from "../parts/settings/wait-for-restart.ts";
 
 export type LocaleValues = {
   readonly language: Language;

@@ -1,6 +1,6 @@
 // Console pages for the establishment, for security and for the rare settings.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 
 export const establishmentPages: readonly ConsolePage[] = [
   {

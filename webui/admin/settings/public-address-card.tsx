@@ -1,16 +1,16 @@
 // The establishment's public address, with its QR code, its poster and its test.
 import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { useApiAction } from "../../shared/actions.ts";
-import { EstablishmentMark, establishmentQuery } from "../../shared/establishment-mark.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import QrCode from "../../shared/qr-code.tsx";
-import { setAnswer, useApi } from "../../shared/queries.ts";
-import { Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EstablishmentMark, establishmentQuery } from "#shared/layout/establishment-mark.tsx";
+import { Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import QrCode from "#shared/qr-code.tsx";
+import { setAnswer, useApi } from "#shared/queries.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import paper from "../parts/slip.module.css";
 import classes from "./reach.module.css";
 

@@ -1,8 +1,8 @@
 // A form's list of rows, which can be added and removed.
 import { Anchor, CloseButton, Group, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { Bound } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 
 interface RowListProps<Row> extends Bound<readonly Row[]> {
   readonly blank: Row;

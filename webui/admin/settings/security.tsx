@@ -1,17 +1,17 @@
 // The tab "Security": who holds a role, what is locked, what needs approval, and how long things are kept.
 import { SimpleGrid, Spoiler, Stack } from "@mantine/core";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
 import { ApprovalThresholds } from "../integrations/approvals.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { PrivacySections } from "../privacy/privacy.tsx";
 import { LocksSection } from "../sign-in/locks.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 export function SecurityPage() {
   return (

@@ -1,10 +1,10 @@
 // Lists the site's settings of which a box has a value of its own, and lets the administrator choose.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import type { SettingsView } from "../../../daemon/features/settings/routes/settings.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { SettingsView } from "#features/settings/routes/settings.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { Section } from "../parts/frame/section.tsx";
 
 export function SettingDifferences({ view: { differences, settings } }: { readonly view: SettingsView }) {
   const { say } = useWords();

@@ -1,15 +1,15 @@
-// Lists what wrong tries have locked, and the same for one user on their page.
+// Lists what failed attempts have locked, and the same for one user on their page.
 import { Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { LockView } from "../../../daemon/features/sign-in/routes/locks.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { apiQuery } from "../../shared/queries.ts";
-import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import type { LockView } from "#features/sign-in/routes/locks.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { apiQuery } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
 
 const locksQuery = apiQuery("GET /api/v1/locks", { select: ({ locks }) => locks, refetchInterval: 15_000 });

@@ -1,9 +1,9 @@
 // Shown instead of the console to a user whose role requires a second factor that they have not set up yet.
 import { Button, Text } from "@mantine/core";
-import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
-import { SecondFactor } from "../../shared/second-factor.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { LonePage } from "../parts/lone-page.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
+import { SecondFactor } from "#shared/sign-in/second-factor.tsx";
+import { LonePage } from "../parts/frame/lone-page.tsx";
 
 export function SecondFactorRequiredPage() {
   const { say } = useWords();

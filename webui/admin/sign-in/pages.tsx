@@ -1,6 +1,6 @@
 // The console's page for sign-in services.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 
 export const signInPages: readonly ConsolePage[] = [
   {

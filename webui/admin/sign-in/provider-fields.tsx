@@ -1,14 +1,14 @@
 // Fields that say where a sign-in service is, and where a SAML provider's keys come from.
 import { Group, SegmentedControl, Text } from "@mantine/core";
-import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { TextField } from "../../shared/form.tsx";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { TextareaField } from "../parts/textarea-field.tsx";
-import { metadataSources, type Draft, plainTextProps } from "./service-draft.ts";
-import type { Fields } from "../../shared/fields.ts";
+import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import type { Fields } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
+import { TextareaField } from "../parts/inputs/textarea-field.tsx";
+import { type Draft, metadataSources, plainTextProps } from "./service-draft.ts";
 
 export interface PartProps {
   readonly form: Fields<Draft>;

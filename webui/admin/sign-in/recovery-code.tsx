@@ -1,13 +1,13 @@
 // Makes the administrator's recovery code, and shows it once.
 import { Button, Checkbox, Code, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { useApiAction } from "../../shared/actions.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { isFixedSetting } from "../parts/setting-input.tsx";
-import { Section } from "../parts/section.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { isFixedSetting } from "../parts/inputs/setting-input.tsx";
 
 export function NewRecoveryCode({ code, done }: { readonly code: string; readonly done: () => void }) {
   const { say } = useWords();

@@ -1,6 +1,6 @@
 // The values of the form for a sign-in service, and the request that saves them.
-import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { splitList } from "../parts/split-list.ts";
+import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
+import { splitList } from "../parts/lists/split-list.ts";
 
 /** Where a SAML provider's settings come from: its own address, a federation's list, or what is pasted or typed. */
 export const metadataSources = ["address", "list", "file"] as const;

@@ -2,24 +2,24 @@
 // the URLs to register with it.
 import { Alert, Button, SegmentedControl, Stack } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
-import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { SwitchField } from "../../shared/choices.tsx";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { bindParts, useFields } from "../../shared/fields.ts";
-import { FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AdvancedSection } from "../parts/advanced.tsx";
+import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { bindParts, useFields } from "#shared/forms/fields.ts";
+import { FormFoot, PasswordField, TextField } from "#shared/forms/form.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
+import { TitledNameInput, TitleInput, titleToStore } from "../parts/inputs/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
+import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { AddressField, type PartProps, SamlFields } from "./provider-fields.tsx";
 import { plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
-import { SettingLink } from "../parts/setting-link.tsx";
 
 interface Props {
   readonly service?: SignInServiceView;

@@ -1,18 +1,18 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
 import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { AddButton } from "../../shared/buttons.tsx";
-import { apiQuery } from "../../shared/queries.ts";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { apiQuery } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { SettingGroup } from "../parts/settings/setting-group.tsx";
+import { RecoveryCodeSection } from "./recovery-code.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
-import { SettingGroup } from "../parts/setting-group.tsx";
-import { RecoveryCodeSection } from "./recovery-code.tsx";
 
 const servicesQuery = apiQuery("GET /api/v1/sign-in-services", { select: ({ services }) => services });
 

@@ -2,15 +2,12 @@
 import { Alert, Button, Card, Group, Stack, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type {
-  SignInServiceView,
-  SignInTrialView,
-} from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useApi } from "../../shared/queries.ts";
-import { consumeSignInResult } from "../../shared/sign-in-return.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { SentenceList } from "../parts/sentence-list.tsx";
+import type { SignInServiceView, SignInTrialView } from "#features/sign-in/routes/sign-in-services.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { consumeSignInResult } from "#shared/sign-in/sign-in-return.ts";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 const signOutOutcomes = ["done", "unsigned", "refused"] as const;
 

@@ -2,19 +2,16 @@
 import { Button, Group, Radio, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type {
-  PaymentKind,
-  PaymentOptions,
-} from "../../../daemon/features/terminals/routes/payment-options.ts";
-import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { nameDevice } from "../../../daemon/words/device-names.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { PaymentKind, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
+import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { nameDevice } from "#words/printing/device-names.ts";
 import { atBoxOf, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
 import { CoinLineFields, PaymentFields } from "./payment-fields.tsx";
 import { pluggedInDevicesQuery } from "./queries.ts";

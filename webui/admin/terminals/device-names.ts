@@ -1,8 +1,8 @@
 // How the console names a terminal's devices, to people and to the box.
-import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
-import type { SiteDevice, SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import type { Words } from "../../shared/words.tsx";
+import type { PluggedInView } from "#features/terminals/routes/readers.ts";
+import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
 
 export const paymentKinds = ["cash", "card-terminal", "vending", "dispenser"] as const;
 

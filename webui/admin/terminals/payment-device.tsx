@@ -1,14 +1,14 @@
 // Shows what a terminal's payment device takes and gives, with its trial and the form that changes it.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { PaymentDeviceView } from "../../../daemon/features/terminals/routes/payment-options.ts";
-import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { PaymentDeviceView } from "#features/terminals/routes/payment-options.ts";
+import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { type DeviceAddress, listReaders } from "./device-names.ts";
 import { PaymentFields } from "./payment-fields.tsx";
 

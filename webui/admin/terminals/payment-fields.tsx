@@ -1,16 +1,13 @@
 // The fields for the options of each kind of payment device.
 import { Button, Checkbox, Group, NumberInput, Stack, TextInput } from "@mantine/core";
-import type {
-  PaymentDeviceView,
-  PaymentOptions,
-} from "../../../daemon/features/terminals/routes/payment-options.ts";
-import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
-import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
-import type { Bound } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useWords } from "../../shared/words.tsx";
-import { AdvancedSection } from "../parts/advanced.tsx";
+import type { PaymentDeviceView, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { formatAmount, readAmount } from "#words/format.ts";
+import { AdvancedSection } from "../parts/frame/advanced.tsx";
 
 interface OptionsProps {
   readonly options: PaymentOptions;

@@ -1,5 +1,5 @@
 // Queries about the devices of terminals.
-import { apiQuery } from "../../shared/queries.ts";
+import { apiQuery } from "#shared/queries.ts";
 
 /** These queries ask every box, so they are polled and do not follow each change of the state. */
 const ofAllBoxes = { refetchInterval: 5_000, meta: { isCostly: () => true } };

@@ -1,18 +1,18 @@
 // Sets a card reader's profile: either a known one, or one learnt by holding a card to the reader twice.
 import { Button, Group, Radio, Select, Stack, Text } from "@mantine/core";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ReaderProfileView } from "../../../daemon/features/terminals/routes/readers.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { NameInput } from "../parts/name-input.tsx";
+import type { ReaderProfileView } from "#features/terminals/routes/readers.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { NameInput } from "../parts/inputs/name-input.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import type { DeviceAddress } from "./device-names.ts";
 import { readerProfilesQuery } from "./queries.ts";
-import { Allowed } from "../parts/permissions.tsx";
 
 interface Props {
   readonly device: DeviceAddress;

@@ -2,14 +2,14 @@
 // opens it acts as that terminal.
 import { Alert, Box, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useEffect } from "react";
-import Code from "../../shared/qr-code.tsx";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import Code from "#shared/qr-code.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { atBoxOf } from "./device-names.ts";
 
 interface Props {

@@ -1,13 +1,14 @@
 // Form for a terminal: its name and the printers that it serves.
-import { useFields } from "../../shared/fields.ts";
-import { FormFoot } from "../../shared/form.tsx";
-import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { maxItemsOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
+
+import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxItemsOf } from "#shared/limits.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { NameInput } from "../parts/name-input.tsx";
+import { NameInput } from "../parts/inputs/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
 

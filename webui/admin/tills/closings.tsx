@@ -1,19 +1,20 @@
 // Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
 // offers a year's archive for download, which can be verified without Quoin.
-import { DownloadLink } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { TillList, TillSelect } from "./tills.tsx";
+
 import { Box, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
-import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
-import { formatSpan } from "../../../daemon/words/format.ts";
-import { Hint } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { TillLineView } from "#features/tills/routes.ts";
+import { DownloadLink } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { nameActor } from "#words/actors.ts";
+import { formatSpan } from "#words/format.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { Section, SectionLink } from "../parts/section.tsx";
+import { TillList, TillSelect } from "./tills.tsx";
 
 export function ClosingsPage() {
   const { say } = useWords();

@@ -3,11 +3,11 @@
 // in a form here.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import type { TillView } from "#features/tills/routes.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { CountForm } from "./count.tsx";
 
 export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }) {

@@ -3,27 +3,27 @@
 import { Alert, Anchor, Group, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
-import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { EmptyState } from "../../shared/empty.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useSession } from "../../shared/session.tsx";
-import { Hint, LoadError } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { TillView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { EmptyState } from "#shared/layout/empty.tsx";
+import { Hint, LoadError } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { nameActor } from "#words/actors.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+import { LastClosings } from "./closings.tsx";
 import { CoinAcceptors } from "./coin-acceptors.tsx";
 import { CountForm, DepositForm } from "./count.tsx";
 import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
-import { nameActor } from "../../../daemon/words/actors.ts";
-import { LastClosings } from "./closings.tsx";
 
 /** Chooses one of this box's tills: the one named in the URL, else the one this cashier opened, else the first. */
 function useTills() {

@@ -1,6 +1,6 @@
 // Console pages for the cash desk.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 
 export const tillPages: readonly ConsolePage[] = [
   {

@@ -1,11 +1,11 @@
 // Form that pays credit back in cash, at tills that allow pay-outs.
 import { Group } from "@mantine/core";
-import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { TillPersonView, TillView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 
 interface Props {
   readonly till: TillView;

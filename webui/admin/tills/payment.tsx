@@ -1,27 +1,28 @@
 // Takes one payment: the card reader types the card number and Enter, then the cashier types the amount and
 // Enter. The form is then ready for the next person.
-import type { VisitBill } from "../../../daemon/features/people/routes/visits.ts";
+
 import { Alert, Button, Group, SegmentedControl, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { VisitBill } from "#features/people/routes/visits.ts";
+import type { TillPersonView, TillView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { UsableNotice } from "#shared/money/credit-parts.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import { accountUrl } from "../parts/urls.ts";
-import { useIsServiceOn } from "../parts/services-on.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
 import classes from "./desk.module.css";
 import { PayOutForm } from "./pay-out.tsx";
 import { FoundVoucher } from "./voucher.tsx";
-import { UsableNotice } from "../../shared/credit-parts.tsx";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
 type PaymentForm = (typeof paymentForms)[number];

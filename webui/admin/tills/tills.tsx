@@ -1,20 +1,21 @@
 // Tills of all boxes, and the form that sets one up.
-import { ActionButton } from "../../shared/buttons.tsx";
-import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { Allowed } from "../parts/permissions.tsx";
+
 import { Button, Group, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
-import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
 import { useSearchParams } from "wouter";
-import { SelectField } from "../../shared/select-field.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import type { TillView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { Aside } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 
 /** Offers the tills if there are several, and keeps the choice in the URL. */
 export function TillSelect({

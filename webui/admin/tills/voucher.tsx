@@ -1,9 +1,9 @@
 // Shows the voucher whose code the cashier has typed, and pays it out or opens a copier with it.
 import { Button, Stack, Text } from "@mantine/core";
-import type { TillView, TillVoucherView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { TillView, TillVoucherView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 
 interface Props {
   readonly till: TillView;

@@ -1,12 +1,12 @@
 // The appliance's computer: its disk with the recovery key to write down, and its shutdown.
 import { Code, Text } from "@mantine/core";
-import { useApiAction } from "../../shared/actions.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { InstallationOffer } from "./installation.tsx";
 import { ShutdownForm } from "./shutdown.tsx";
 

@@ -1,12 +1,12 @@
 // Offers to move a box that has started from a USB stick to an inner disk.
 import { Text } from "@mantine/core";
 import { useState } from "react";
-import type { DiskView, InnerDisk } from "../../../daemon/features/updates/routes/disk.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { SentenceList } from "../parts/sentence-list.tsx";
+import type { DiskView, InnerDisk } from "#features/updates/routes/disk.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 export function InstallationOffer({ disk: { innerDisks = [], installation } }: { readonly disk: DiskView }) {
   const { say, fileSize } = useWords();

@@ -1,9 +1,9 @@
 // Shows how far the update of all boxes is, and stops, resumes or cancels it.
 import { Button, Progress, Text } from "@mantine/core";
-import type { RolloutView } from "../../../daemon/features/updates/routes/rollout.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { RolloutView } from "#features/updates/routes/rollout.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 
 export function RolloutProgress({ rollout }: { readonly rollout: RolloutView }) {

@@ -1,10 +1,10 @@
 // Shuts an appliance down, after saying what follows.
 import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useApiAction } from "../../shared/actions.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { statusQuery } from "../parts/queries.ts";
 
 export function ShutdownForm() {

@@ -1,18 +1,18 @@
 // Shows the appliance's software version and installs an update file, here or on all boxes.
 import { Checkbox, Progress, Text } from "@mantine/core";
 import { useState } from "react";
-import type { UpdateView } from "../../../daemon/features/updates/routes/updates.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { sendFile } from "../../shared/send-file.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { UpdateView } from "#features/updates/routes/updates.ts";
+import { useAction } from "#shared/actions.ts";
+import { apiUrl } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { sendFile } from "#shared/send-file.ts";
 import { Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { FileField } from "../parts/inputs/file-inputs.tsx";
 import { RolloutProgress } from "./rollout.tsx";
-import { FileField } from "../parts/file-inputs.tsx";
 
 /** Polling interval for the progress of an update. */
 const pollMs = 5_000;

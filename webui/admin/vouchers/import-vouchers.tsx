@@ -1,18 +1,18 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
 import { Button, Group, Stack } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
-import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { VoucherFieldName, VoucherListPreview } from "#features/vouchers/routes.ts";
+import { useAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { localeOf } from "#words/languages.ts";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
-import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
-import { ListUpload, uploadList } from "../parts/list-upload.tsx";
-import { FigureTable } from "../parts/figure-table.tsx";
-import { localeOf } from "../../../daemon/words/languages.ts";
+import { FigureTable } from "../parts/lists/figure-table.tsx";
+import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
 const dateOrders = ["list", "day-first", "month-first"] as const;

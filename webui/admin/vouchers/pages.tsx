@@ -1,6 +1,6 @@
 // Console pages for vouchers.
-import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage } from "../parts/frame/console-page.ts";
 
 export const voucherPages: readonly ConsolePage[] = [
   {

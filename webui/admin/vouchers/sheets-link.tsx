@@ -1,9 +1,9 @@
 // Link to the printable sheets of a batch. They show the vouchers' codes, so the box may ask for a proof first.
 import { Button, type ButtonProps } from "@mantine/core";
-import { apiUrl } from "../../shared/api.ts";
-import { useFileLinks } from "../../shared/file-links.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { apiUrl } from "#shared/api.ts";
+import { useFileLinks } from "#shared/file-links.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 
 export function SheetsLink({ batch, ...look }: { readonly batch: string } & ButtonProps) {
   const { say } = useWords();

@@ -1,10 +1,10 @@
 // Redeems a voucher that a user brings to the desk.
-import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { minLengthOf } from "../../shared/limits.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { TillPersonView } from "#features/tills/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { minLengthOf } from "#shared/limits.ts";
 
 interface Props {
   readonly person: TillPersonView;

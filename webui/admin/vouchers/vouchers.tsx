@@ -1,22 +1,22 @@
 // Vouchers page: creates batches, downloads their printable sheets, and imports vouchers from another
 // program.
 import { Button, Group, NumberInput, Stack } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { maximumOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
-import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
+import type { VoucherBatchView } from "#features/vouchers/routes.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { maximumOf } from "#shared/limits.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
-import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
-import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { VoucherImport } from "./import-vouchers.tsx";
 import { SheetsLink } from "./sheets-link.tsx";
 

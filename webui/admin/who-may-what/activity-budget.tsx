@@ -1,17 +1,17 @@
 // Opens the budget of an activity, with its first amount and its head. A new name becomes an activity.
 import { Autocomplete } from "@mantine/core";
 import { useRef } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { foldForSearch } from "../../../daemon/words/index.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 

@@ -2,27 +2,24 @@
 // department or an activity.
 import { Group, MultiSelect, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type {
-  BudgetView,
-  ConvertibleQuotaView,
-} from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { foldForSearch, includesGroup } from "../../../daemon/words/index.ts";
-import { useAction, useApiAction } from "../../shared/actions.ts";
-import { BudgetBalance } from "../../shared/budget-balance.tsx";
-import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
-import { toSearch } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { BudgetView, ConvertibleQuotaView } from "#features/who-may-what/routes/budgets.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { ActionButton, ActionRow } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { toSearch } from "#shared/limits.ts";
+import { PageLink } from "#shared/links.tsx";
+import { BudgetBalance } from "#shared/money/budget-balance.tsx";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch, includesGroup } from "#words/index.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed, useIsInReach } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { Section } from "../parts/section.tsx";
 import { budgetUrl } from "../parts/urls.ts";
 import { OpenActivityBudget } from "./activity-budget.tsx";
 import { everybody } from "./cards/overview.ts";
 import { labelOpening, NewBudgetsTable, useNewBudgets } from "./new-budgets.tsx";
 import { isValidShare, proposedShare, ShareFields, type ShareValue } from "./share-fields.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 type Owner = Pick<BudgetView, "kind" | "name">;
 

@@ -1,20 +1,20 @@
 // The terms of a budget, each edited separately: who is in charge, for whom and when it pays, its refill, each member's
 // share, its warning and its code.
 import { Text } from "@mantine/core";
-import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { callApi } from "../../shared/api.ts";
-import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
-import { bindParts } from "../../shared/fields.ts";
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
+import { callApi } from "#shared/api.ts";
+import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
+import { bindParts } from "#shared/forms/fields.ts";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
 import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/frame/section.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
+import { UnitsInput } from "../parts/inputs/unit-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
-import { Section } from "../parts/section.tsx";
-import { UnitsInput } from "../parts/unit-input.tsx";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";

@@ -1,26 +1,26 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
 import { Stack } from "@mantine/core";
 import { Redirect } from "wouter";
-import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { formatShare } from "../../../daemon/words/costs.ts";
-import { formatMonth } from "../../../daemon/words/format.ts";
-import { isRunningOut } from "../../shared/budget-balance.tsx";
-import { AddButton } from "../../shared/buttons.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
-import { slowPollMs } from "../parts/queries.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
+import { AddButton } from "#shared/buttons.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint, LoadError } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
+import { isRunningOut } from "#shared/money/budget-balance.tsx";
+import { useApi } from "#shared/queries.ts";
+import { useSession } from "#shared/sign-in/session.tsx";
+import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { formatMonth } from "#words/format.ts";
+import { formatShare } from "#words/money/costs.ts";
+import { Aside, useAside } from "../parts/frame/drawer.tsx";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section, SectionLink } from "../parts/section.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { budgetUrl } from "../parts/urls.ts";
 import { reportUrl } from "../reports/report-address.ts";
 import { OpenActivityBudget } from "./activity-budget.tsx";
 import { ConvertOffer, OpenDepartmentBudgets } from "./budget-opening.tsx";
-import { useSession } from "../../shared/session.tsx";
-import { LinkButton } from "../../shared/links.tsx";
 
 /** The page of each department or activity has its own offer too. */
 const maxOffers = 20;

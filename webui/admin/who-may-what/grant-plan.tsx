@@ -1,18 +1,18 @@
 // Section of a group's page for the free credit that each member receives periodically.
 import { Button, Group, Skeleton, Text } from "@mantine/core";
-import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useApi } from "../../shared/queries.ts";
-import { SelectField } from "../../shared/select-field.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { GrantPlanView } from "#features/credit/routes/grants.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { quotaSpans } from "./quota-form.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {

@@ -1,17 +1,17 @@
 // The custom job fields, which users fill in before they print: a sentence among the rules, and their form.
 import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { AsideButton } from "../parts/drawer.tsx";
-import { Section } from "../parts/section.tsx";
+import type { JobFieldView } from "#features/jobs/routes/job-fields.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
+import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { Section } from "../parts/frame/section.tsx";
 
 const maxFields = maxItemsOf("PUT /api/v1/job-fields", "fields");
 

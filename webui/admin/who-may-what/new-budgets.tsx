@@ -1,21 +1,21 @@
 // The table in which departments get their budgets at once, in the setup wizard and in the console.
 import { Anchor, Checkbox, TextInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import type { UnbudgetedView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { callApi } from "../../shared/api.ts";
-import { maxItemsOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
-import { Section } from "../parts/section.tsx";
-import { WordFields } from "./word-choice.tsx";
+import type { UnbudgetedView } from "#features/who-may-what/routes/budgets.ts";
+import { callApi } from "#shared/api.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { maxItemsOf } from "#shared/limits.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
+import { Section } from "../parts/frame/section.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { everybody } from "./cards/overview.ts";
 import { Sentence } from "./cards/sentence.tsx";
 import classes from "./new-budgets.module.css";
 import type { ShareValue } from "./share-fields.tsx";
+import { WordFields } from "./word-choice.tsx";
 
 const maxTogether = maxItemsOf("PATCH /api/v1/budgets/{kind}/{name}", "others") + 1;
 /** What a budget is filled with for each person and year, in ten-thousandths of the currency unit. */

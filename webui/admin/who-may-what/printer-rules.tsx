@@ -1,12 +1,12 @@
 // Lists the print rules that can apply at one printer, in order, each with an on/off switch.
 import { Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
-import { useApiAction } from "../../shared/actions.ts";
-import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { describeRule, type Rule } from "./rule-words.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
+import { describeRule, type Rule } from "./rule-words.ts";
 import { useRuleWords } from "./use-rule-words.ts";
-import { PageLink } from "../../shared/links.tsx";
 
 export function PrinterRules({ printer }: { readonly printer: string }) {
   const words = useRuleWords();

@@ -1,10 +1,10 @@
 // Figures of what is left of the quotas of a user, a department or an activity.
 import { Box } from "@mantine/core";
-import type { QuotaLineView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { useApi } from "../../shared/queries.ts";
-import { StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { isRunningOut, listQuotaNotes, QuotaLeftBar } from "../../shared/quota-bar.tsx";
+import type { QuotaLineView } from "#features/who-may-what/routes/quotas.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { StatusBadge } from "#shared/layout/states.tsx";
+import { isRunningOut, listQuotaNotes, QuotaLeftBar } from "#shared/money/quota-bar.tsx";
+import { useApi } from "#shared/queries.ts";
 import { Figure } from "../parts/record.tsx";
 
 export interface QuotaOwnerProps {

@@ -1,14 +1,14 @@
 // The form that sets the quota of a person, a group, a department or an activity.
 import { SimpleGrid } from "@mantine/core";
-import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { callApi } from "../../shared/api.ts";
-import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useWords } from "../../shared/words.tsx";
-import { CountInput } from "../parts/count-input.tsx";
-import { RadioField } from "../parts/radio-field.tsx";
+import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
+import { callApi } from "#shared/api.ts";
+import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { CountInput } from "../parts/inputs/count-input.tsx";
+import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { useAsOpened, WordForm } from "./cards/sentence.tsx";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;

@@ -1,12 +1,12 @@
 // Lists all quotas. Each leads to the page of its owner, where it is set.
-import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { useApi } from "../../shared/queries.ts";
-import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
-import { useWords, type Words } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import { type Column, DataTable, RowLink } from "#shared/tables/table.tsx";
+import { describeLimits } from "#words/printing/print-terms.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
-import { describeLimits } from "../../../daemon/words/print-terms.ts";
 
 export function QuotasPage() {
   const { say } = useWords();

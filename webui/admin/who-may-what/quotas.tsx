@@ -1,16 +1,16 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
 import { Group, Skeleton, Stack } from "@mantine/core";
-import { describeLimits } from "../../../daemon/words/print-terms.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { useApi } from "../../shared/queries.ts";
-import { QuotaBar } from "../../shared/quota-bar.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { QuotaBar } from "#shared/money/quota-bar.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { useApi } from "#shared/queries.ts";
+import { describeLimits } from "#words/printing/print-terms.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 import { CloseContext } from "./cards/sentence.tsx";
 import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
 import { QuotaForm } from "./quota-form.tsx";

@@ -1,7 +1,7 @@
 // The signs for a right that is allowed, not allowed, never allowed or not set, and the legend of them.
 import { Group, Stack, Text } from "@mantine/core";
 import { IconBan, IconCheck, IconMinus, IconX } from "@tabler/icons-react";
-import { useWords } from "../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import type { Tick } from "./ticks.ts";
 
 const marks = {

@@ -1,18 +1,19 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
 import { Group, Select, Table, Text, UnstyledButton } from "@mantine/core";
-import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { useApi } from "../../shared/queries.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { foldForSearch } from "../../../daemon/words/index.ts";
-import { Hint, PendingPage, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import type { UnitView } from "#features/people/routes/units.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { foldForSearch } from "#words/index.ts";
+import { PageHead } from "../parts/frame/page-head.tsx";
+import { GroupInput } from "../parts/inputs/unit-input.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { usePrinters } from "../parts/queries.ts";
-import { GroupInput } from "../parts/unit-input.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { everybody } from "./cards/overview.ts";
 import { markOf, RightLegend, RightMark } from "./right-mark.tsx";
@@ -25,7 +26,6 @@ import {
   tickAt,
   useTicks,
 } from "./ticks.ts";
-import { usePermissions } from "../parts/permissions.tsx";
 
 /**
  * Page with the table of what each user group may do, and a picker for the printers that the table applies

@@ -1,21 +1,21 @@
 // The line of a print rule's action: which one it is, its terms, and where it works only in part.
 import { Select } from "@mantine/core";
 import { useContext } from "react";
-import { fill, isKey } from "../../../daemon/words/index.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { CountInput } from "../parts/count-input.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { fill, isKey } from "#words/index.ts";
+import { CountInput } from "../parts/inputs/count-input.tsx";
+import { PersonSelect } from "../parts/inputs/person-select.tsx";
+import { RadioField } from "../parts/inputs/radio-field.tsx";
+import { GroupInput, UnitInput } from "../parts/inputs/unit-input.tsx";
 import { usePrinters } from "../parts/queries.ts";
-import { RadioField } from "../parts/radio-field.tsx";
-import { GroupInput, UnitInput } from "../parts/unit-input.tsx";
+import classes from "./rule.module.css";
 import { ChipClause, Editor, OpenChipContext, Palette } from "./rule-line.tsx";
 import { buildActionClause, type Rule } from "./rule-words.ts";
-import classes from "./rule.module.css";
 import { useRuleWords } from "./use-rule-words.ts";
 
 type Action = Rule["action"];

@@ -2,23 +2,19 @@
 import { ActionIcon, Checkbox, MultiSelect, SimpleGrid, TagsInput } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useContext, useState } from "react";
-import {
-  buildConditionClause,
-  type ConditionName,
-  formatNames,
-} from "../../../daemon/words/rule-conditions.ts";
-import { type Bound, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { CountInput } from "../parts/count-input.tsx";
+import { type Bound, TextField } from "#shared/forms/form.tsx";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { buildConditionClause, type ConditionName, formatNames } from "#words/printing/rule-conditions.ts";
+import { CountInput } from "../parts/inputs/count-input.tsx";
+import { RadioField } from "../parts/inputs/radio-field.tsx";
+import { UnitsInput } from "../parts/inputs/unit-input.tsx";
+import { WeekdaysField } from "../parts/inputs/weekdays-field.tsx";
 import { usePrinters } from "../parts/queries.ts";
-import { RadioField } from "../parts/radio-field.tsx";
-import { UnitsInput } from "../parts/unit-input.tsx";
-import { WeekdaysField } from "../parts/weekdays-field.tsx";
+import classes from "./rule.module.css";
 import { Chip, ChipClause, Editor, OpenChipContext, Palette } from "./rule-line.tsx";
 import { type Rule, toTitlePattern } from "./rule-words.ts";
-import classes from "./rule.module.css";
 import { useRuleWords } from "./use-rule-words.ts";
 
 type Conditions = Rule["when"];

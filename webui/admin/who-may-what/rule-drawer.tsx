@@ -2,21 +2,21 @@
 import { ActionIcon, Skeleton, Stack } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import { useState } from "react";
-import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
-import { useApiAction, useToast } from "../../shared/actions.ts";
-import { type Bound, Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import type { RulesView } from "#features/who-may-what/routes/rules.ts";
+import { useApiAction, useToast } from "#shared/actions.ts";
+import { type Bound, Form, FormFoot, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, LoadError } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+import { useApi } from "#shared/queries.ts";
+import { Aside } from "../parts/frame/drawer.tsx";
+import classes from "./rule.module.css";
 import { lacksTerms, RuleAction } from "./rule-action.tsx";
 import { isBlank, RuleConditions } from "./rule-conditions.tsx";
 import { Editor, OpenChipContext } from "./rule-line.tsx";
 import { RuleModels } from "./rule-models.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
 import type { Rule } from "./rule-words.ts";
-import classes from "./rule.module.css";
 
 /** The rule to change. Without `id`, a rule is added after all others. */
 export interface OpenRule {

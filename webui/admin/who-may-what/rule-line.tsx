@@ -9,9 +9,9 @@ import {
   useEffect,
   useRef,
 } from "react";
-import type { Clause } from "../../../daemon/words/rule-conditions.ts";
-import type { Bound } from "../../shared/form.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import type { Clause } from "#words/printing/rule-conditions.ts";
 import classes from "./rule.module.css";
 
 /** The name of the chip that is open. A sentence has at most one. */

@@ -1,10 +1,10 @@
 // Three usual rules to start from. A model only fills the sentence.
 import { IconChevronRight, IconCoins, IconCopy, IconPlus, IconPrinter } from "@tabler/icons-react";
-import { newIdempotencyKey } from "../../shared/api.ts";
-import { useWords } from "../../shared/words.tsx";
+import { newIdempotencyKey } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
 import { Glyph } from "../parts/marks.tsx";
-import type { Rule } from "./rule-words.ts";
 import classes from "./rule.module.css";
+import type { Rule } from "./rule-words.ts";
 
 const models = [
   { name: "paper", Icon: IconCopy, when: { pagesOver: 4 }, action: { do: "two-sided" } },

@@ -2,12 +2,12 @@
 import { Alert, Skeleton } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import type { Rule } from "./rule-words.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { RelativeTime } from "#shared/relative-time.tsx";
 import classes from "./rule.module.css";
+import type { Rule } from "./rule-words.ts";
 
 const maxShown = 5;
 /** A trial reads a month of prints, so it waits for a pause in the typing. */

@@ -1,13 +1,13 @@
 // Says a print rule as a sentence: "If a document has more than 10 pages, then print on both sides."
-import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
-import { toLowerStart, toUpperStart } from "../../../daemon/words/format.ts";
+import type { RulesView } from "#features/who-may-what/routes/rules.ts";
+import type { Words } from "#shared/languages/words.tsx";
+import { toLowerStart, toUpperStart } from "#words/format.ts";
 import {
   buildClause,
   type Clause,
   type ConditionWording,
   joinConditions,
-} from "../../../daemon/words/rule-conditions.ts";
-import type { Words } from "../../shared/words.tsx";
+} from "#words/printing/rule-conditions.ts";
 
 export type Rule = RulesView["rules"][number];
 

@@ -1,12 +1,12 @@
 // Fields for the most that one member may spend of a budget, with a sentence on what that means.
 import { SimpleGrid, Stack } from "@mantine/core";
-import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { describeShare } from "../../shared/budget-balance.tsx";
-import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
-import { bindParts } from "../../shared/fields.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { Hint } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
+import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
+import { bindParts } from "#shared/forms/fields.ts";
+import { MoneyInput } from "#shared/forms/money-input.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { describeShare } from "#shared/money/budget-balance.tsx";
 import { quotaSpans } from "./quota-form.tsx";
 
 export type ShareValue = NonNullable<BudgetView["share"]> | null;

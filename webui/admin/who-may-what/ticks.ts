@@ -3,9 +3,9 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import { useApiAction } from "../../shared/actions.ts";
-import type { Answer } from "../../shared/api.ts";
-import { refetchRoute } from "../../shared/queries.ts";
+import { useApiAction } from "#shared/actions.ts";
+import type { Answer } from "#shared/api.ts";
+import { refetchRoute } from "#shared/queries.ts";
 
 export type GroupRights = Answer<"GET /api/v1/rights">["rights"][number];
 export type PrinterFunction = keyof GroupRights["all"];

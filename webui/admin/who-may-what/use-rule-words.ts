@@ -1,7 +1,8 @@
 // Gives the sentences of rules the names of the people, groups, departments and printers that they mention.
-import type { ConditionName } from "../../../daemon/words/rule-conditions.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+
+import { useWords } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
+import type { ConditionName } from "#words/printing/rule-conditions.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 

@@ -1,13 +1,13 @@
 // Lists the printer functions that a user is allowed or forbidden to use, each with the user group from which
 // that setting comes.
 import { Group, Skeleton, Text } from "@mantine/core";
-import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useApi } from "../../shared/queries.ts";
-import { useWords } from "../../shared/words.tsx";
+import type { UserView } from "#features/people/routes/users.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
+import { useApi } from "#shared/queries.ts";
+import { Section } from "../parts/frame/section.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
-import { PageLink } from "../../shared/links.tsx";
 
 export const useRights = (login: string) =>
   useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;

@@ -1,11 +1,11 @@
 // Generates the manual's command reference from the output of `quoin … --help`, so that the two cannot
 // differ.
 import { Readable, Writable } from "node:stream";
+import type { Language } from "#words/index.ts";
 import type { Io } from "../../../daemon/cli/context.ts";
 import { runCli } from "../../../daemon/cli/index.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import type { Language } from "../../../daemon/words/index.ts";
 
 interface Entry {
   readonly name: string;

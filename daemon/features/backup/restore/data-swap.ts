@@ -4,11 +4,11 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { restoreProgressFile } from "../../../domain/boxes/backup.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import type { RestoreDecision, RestoreRequest } from "../../../start-up/restart-state.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
+import { restoreProgressFile } from "#domain/boxes/backup.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { Fault } from "#runtime/faults.ts";
+import { replaceFile, syncDirectory } from "#runtime/files.ts";
+import type { RestoreDecision, RestoreRequest } from "#start-up/restart-state.ts";
 
 /** Folder for the uploaded backup and for the data prepared from it. */
 export const restoreFolderOf = (data: string): string => join(data, "restoring");

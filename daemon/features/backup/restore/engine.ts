@@ -1,5 +1,5 @@
 // The interface of the store that a backup is loaded into.
-import type { ReadableKeys } from "../../../state/records.ts";
+import type { ReadableKeys } from "#state/storage/records.ts";
 
 /** The operations on a store that are needed to restore a backup into it. */
 export interface RestoreEngine<Store extends RestoredStore> {

@@ -2,14 +2,14 @@
 // are marked as not yet rejoined (`awaited`). Nobody knows yet what those boxes printed after the backup was
 // made. So the credit that was set aside for each of them stays blocked, until that box rejoins with its
 // offline journal or is declared dead. A new box takes the post of the one that made the backup when it starts.
-import { type BoxRecord, hasVoterData, hasVotingPost } from "../../../domain/boxes/box.ts";
-import { fileLayerOf } from "../../../domain/boxes/stored-settings.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import type { NightlyBackup } from "../../../domain/boxes/nightly-backup.ts";
-import { keys } from "../../../state/keys.ts";
-import { listTextWrites } from "../../../state/long-records.ts";
-import { createRecordReader } from "../../../state/records.ts";
+import { type BoxRecord, hasVoterData, hasVotingPost } from "#domain/boxes/box.ts";
+import type { NightlyBackup } from "#domain/boxes/nightly-backup.ts";
+import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { keys } from "#state/storage/keys.ts";
+import { listTextWrites } from "#state/storage/long-records.ts";
+import { createRecordReader } from "#state/storage/records.ts";
 import type { RestoredStore } from "./engine.ts";
 
 /** Writes per transaction, below the store's limit. */

@@ -1,20 +1,22 @@
 // Unpacks a backup into a separate directory and fully verifies it there, ready to be swapped in.
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type Books, openBooks, sortInAccountOrder } from "../../../books/index.ts";
-import type { Account } from "../../../domain/money/account.ts";
-import type { BoxRecord } from "../../../domain/boxes/box.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId, JobId } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/jobs/job.ts";
-import type { Row } from "../../../domain/money/ledger.ts";
-import { isAdministrator, type User } from "../../../domain/people/user.ts";
-import { isFault } from "../../../runtime/faults.ts";
-import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
-import { TitleSeal } from "../../../runtime/title-seal.ts";
-import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "../../../state/feature-levels.ts";
-import type { Meta, OutboxRow } from "../../../state/keys.ts";
-import { unsealBackup } from "../backup-encryption.ts";
+import { type Books, openBooks, sortInAccountOrder } from "#books/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { withDistinctNames } from "#domain/boxes/box-names.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { isAdministrator, type User } from "#domain/people/user.ts";
+import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import { replaceFile, syncDirectory } from "#runtime/files.ts";
+import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "#state/feature-levels.ts";
+import type { Meta, OutboxRow } from "#state/storage/keys.ts";
+import { decryptBackup } from "../backup-encryption.ts";
 import { type BackupHead, isIdentityFile } from "../backup-file.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import {
@@ -22,13 +24,11 @@ import {
   findReplacedBox,
   keepFileSettings,
   pauseNightlyBackups,
+  type RestoredBox,
   recordOwnBackup,
   resetClusterMembership,
-  type RestoredBox,
 } from "./first-box.ts";
 import { BackupReader } from "./reader.ts";
-import { withDistinctNames } from "../../../domain/boxes/box-names.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 
 /** A summary of an unpacked backup. */
 export interface PreparedBackup {
@@ -85,7 +85,7 @@ const batchSize = 1_000;
 export async function unpackBackup<Store extends RestoredStore>(
   parts: PrepareParts<Store>,
 ): Promise<PreparedBackup> {
-  const backup = new BackupReader(parts.file, await unsealBackup(parts.file, parts.passphrase));
+  const backup = new BackupReader(parts.file, await decryptBackup(parts.file, parts.passphrase));
   try {
     await backup.begin();
     const names = await readIdentity(backup, parts.into);
@@ -150,7 +150,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     await keepFileSettings(store);
     if (backup.about && !backup.about.isTakeover) await recordOwnBackup(store, backup.about.madeAt);
     const identity = await chooseIdentity(backup, store, { into, here });
-    const titles = new TitleSeal(into);
+    const titles = new TitleCipher(into);
     const waiting = Array.from(
       store.projection.scan("/k/row/"),
       ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,

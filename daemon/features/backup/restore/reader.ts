@@ -1,7 +1,7 @@
 // Reads a backup section by section, hashing every line so that the final signature covers exactly what was
 // read.
 import { createHash } from "node:crypto";
-import { errorMessage } from "../../../domain/error-message.ts";
+import { errorMessage } from "#domain/error-message.ts";
 import { fingerprintOf, isBackupSignatureValid } from "../authority.ts";
 import {
   type BackupEnd,

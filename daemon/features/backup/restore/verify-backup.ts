@@ -1,10 +1,10 @@
 // Verifies a backup without restoring it: its encryption, every line and its signature.
-import { unsealBackup } from "../backup-encryption.ts";
+import { decryptBackup } from "../backup-encryption.ts";
 import { BackupReader } from "./reader.ts";
 
 /** Reads a backup to its end. Throws {@link UnusableBackup} for any flaw. */
 export async function verifyBackup(file: string, passphrase: string): Promise<void> {
-  const backup = new BackupReader(file, await unsealBackup(file, async () => passphrase));
+  const backup = new BackupReader(file, await decryptBackup(file, async () => passphrase));
   try {
     await backup.begin();
     await countLines(backup, "identity");

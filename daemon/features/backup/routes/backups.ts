@@ -1,7 +1,7 @@
 // Backups on request: as a download, or into a file of this machine.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { longText, passphrase } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { longText, passphrase } from "#http/schemas/shapes.ts";
 
 export const backupRoutes = defineRoutes("box", {
   "POST /api/v1/backup": {
@@ -11,7 +11,7 @@ export const backupRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     audit: { act: "backup asked", when: "before" },

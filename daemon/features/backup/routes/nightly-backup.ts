@@ -1,8 +1,8 @@
 // API routes for the backup that the box makes every night.
 import { z } from "zod";
-import { maxBackupsKept } from "../../../domain/boxes/nightly-backup.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, longText, passphrase, text, time, version } from "../../../http/schemas/shapes.ts";
+import { maxBackupsKept } from "#domain/boxes/nightly-backup.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, longText, passphrase, text, time, version } from "#http/schemas/shapes.ts";
 
 const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
@@ -57,7 +57,7 @@ export const nightlyBackupRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
@@ -90,7 +90,7 @@ export const nightlyBackupRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     answer: nightlyBackup,

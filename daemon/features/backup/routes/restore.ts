@@ -1,8 +1,8 @@
 // API routes for restoring a backup from the console. The backup is uploaded and verified, the administrator
 // sees what it contains and what would be lost, and then it is applied.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { moneyOut, text, time } from "#http/schemas/shapes.ts";
 
 const restoreView = z
   .object({
@@ -72,7 +72,7 @@ export const restoreRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     answer: restoreView,
@@ -94,7 +94,7 @@ export const restoreRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({ id: text, name: text, password: z.string().max(1024).exactOptional() }),

@@ -1,6 +1,6 @@
 // French texts for the console's backup page: downloading a backup, and restoring it by command.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { download as english } from "./download.en.ts";
 
 export const download: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for the automatic nightly backup.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { nightlyBackup as english } from "./nightly-backup.en.ts";
 
 export const nightlyBackup: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for restoring a backup in the console: its contents, what would be lost, and the result.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { restore as english } from "./restore.en.ts";
 
 export const restore: Translation<typeof english> = {

@@ -1,11 +1,11 @@
 // The `cluster` commands that take a box out of service. Each only previews its effect until the user
 // confirms with the box's name or a reason.
-import { command, type Context, onlyIfSet, type Output, reasonOption } from "../../../cli/declare.ts";
-import { promptLine } from "../../../cli/input.ts";
-import { usageError } from "../../../cli/usage-error.ts";
-import { findNamedBox, fitsBox } from "../../../domain/boxes/box-names.ts";
-import type { ClusterBoxView } from "../../../domain/boxes/cluster-view.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
+import { type Context, command, type Output, onlyIfSet, reasonOption } from "#cli/declare.ts";
+import { promptLine } from "#cli/input.ts";
+import { usageError } from "#cli/usage-error.ts";
+import { findNamedBox, fitsBox } from "#domain/boxes/box-names.ts";
+import type { ClusterBoxView } from "#domain/boxes/cluster-view.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { statusAfterRestart } from "./status.ts";
 
 export const removalVerbs = [

@@ -1,8 +1,8 @@
 // Output of `quoin cluster status`, which is also printed after a command that restarts the box.
-import type { Context, Lines, Output } from "../../../cli/declare.ts";
-import type { ClusterBoxView, ClusterView } from "../../../domain/boxes/cluster-view.ts";
-import { isFault } from "../../../runtime/faults.ts";
-import { formatBytes } from "../../../words/format.ts";
+import type { Context, Lines, Output } from "#cli/declare.ts";
+import type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
+import { isFault } from "#runtime/faults.ts";
+import { formatBytes } from "#words/format.ts";
 
 /**
  * How long to wait for the box to restart. That usually takes seconds, but longer if the box moves a large

@@ -1,12 +1,12 @@
 // API routes for the cluster: the status of each box as this box sees it, and founding, growing and shrinking
 // a cluster.
 import { z } from "zod";
-import { secretKinds } from "../../../domain/access/secret-owner.ts";
-import type { ClusterBoxView, ClusterView } from "../../../domain/boxes/cluster-view.ts";
-import { shutOutReasons } from "../../../domain/boxes/offline-status.ts";
-import { precautionSteps } from "../../../domain/boxes/precautions.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { longText, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
+import { secretKinds } from "#domain/access/secret-owner.ts";
+import type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
+import { shutOutReasons } from "#domain/boxes/offline-status.ts";
+import { precautionSteps } from "#domain/boxes/precautions.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { longText, queryBoolean, text, time } from "#http/schemas/shapes.ts";
 
 const boxView = z
   .object({
@@ -111,7 +111,7 @@ export const clusterRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
@@ -128,7 +128,7 @@ export const clusterRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ token: longText }),

@@ -1,7 +1,7 @@
 // API routes for the plan for a cut, and for who could print at each box during one.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, moneyOut, version } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { amount, moneyOut, version } from "#http/schemas/shapes.ts";
 
 const cutPlan = z.object({ each: moneyOut, version });
 

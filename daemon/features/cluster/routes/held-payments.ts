@@ -1,7 +1,7 @@
 // API routes for the payments that wait for an administrator since a token brought their box back.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { moneyOut, text, time } from "#http/schemas/shapes.ts";
 
 /** The list shows this many payments at a time. The next ones move up as these are decided. */
 export const maxListedPayments = 200;
@@ -37,7 +37,7 @@ export const heldPaymentRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,
@@ -50,7 +50,7 @@ export const heldPaymentRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,

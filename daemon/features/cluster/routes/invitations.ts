@@ -1,8 +1,8 @@
 // API routes that invite boxes from a list of names and places, with one join token for each.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
-import { text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import { text, time } from "#http/schemas/shapes.ts";
 
 const invitedBox = z.object({
   name: z.string(),
@@ -27,7 +27,7 @@ export const invitationRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     document: ["application/octet-stream"],

@@ -1,7 +1,7 @@
 // French texts for the console's page of boxes: each box's role, and the effect and requirements of
 // each action on it.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { boxes as english } from "./boxes.en.ts";
 
 export const boxes: Translation<typeof english> = {

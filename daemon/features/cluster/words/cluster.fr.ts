@@ -1,6 +1,6 @@
 // French texts for the cluster: each box's role and status, and the actions that add or remove boxes.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { cluster as english } from "./cluster.en.ts";
 
 export const cluster: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // Command `copier panel`: sign-in on a copier's own panel.
-import { choice, command, type Context, flag, type Lines, noun } from "../../../cli/declare.ts";
-import { cardNotations, panelMakes } from "../../../domain/printers/copier-panel.ts";
+import { type Context, choice, command, flag, type Lines, noun } from "#cli/declare.ts";
+import { cardNotations, panelMakes } from "#domain/printers/copier-panel.ts";
 import type { PanelView } from "../routes/panel.ts";
 
 export const panelCommands = noun("panel", [

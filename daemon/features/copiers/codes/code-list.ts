@@ -1,14 +1,14 @@
 // Lists people with their copier codes.
-import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { assignCopierCodes, copierCodeOf } from "../../../printing/printers/copier-codes.ts";
-import { mapInTurns, yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { escapeCsvCell } from "../../../runtime/sheets/csv-cell.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { assignCopierCodes, copierCodeOf } from "#printing/printers/copier-codes.ts";
+import { mapInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
+import { escapeCsvCell } from "#runtime/sheets/csv-cell.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import type { CopierCodeUser } from "./maker-interface.ts";
 import { findCodeMaker } from "./registry.ts";

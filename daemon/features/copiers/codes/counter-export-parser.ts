@@ -1,10 +1,10 @@
 // Parses the per-user counters exported by a copier's web page or its manufacturer's fleet tool. Pure.
-import { defined } from "../../../domain/defined.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import { sumAll } from "../../../domain/sum.ts";
-import { unwrapCode } from "../../../runtime/sheets/cells.ts";
-import { unwrapDateLike } from "../../../runtime/sheets/damage.ts";
-import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
+import { defined } from "#domain/defined.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { sumAll } from "#domain/sum.ts";
+import { unwrapCode } from "#runtime/sheets/cells.ts";
+import { unwrapDateLike } from "#runtime/sheets/damage.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   type FieldRules,
@@ -12,7 +12,7 @@ import {
   parseTableRows,
   type RefusedCell,
   truncateCell,
-} from "../../../runtime/sheets/table.ts";
+} from "#runtime/sheets/table.ts";
 import type { Counts } from "../counts.ts";
 import { type CounterHeader, type HeaderColor, parseCounterHeader } from "./headers.ts";
 import type { CodeMaker } from "./maker-interface.ts";

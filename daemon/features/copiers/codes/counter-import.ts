@@ -1,23 +1,23 @@
 // Imports a file of a copier's counters by user code, and records the pages in it in the ledger.
 
-import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, refuse, refuseAsShared } from "../../../domain/refusal.ts";
-import { checkOwn } from "../../../http/operator-scope.ts";
-import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../../http/refused-rows.ts";
-import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
-import type { ListFile } from "../../../runtime/sheets/sheet.ts";
-import { findUnused } from "../../../runtime/sheets/unused.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { isRefusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import { checkOwn } from "#http/operator-scope.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "#http/refused-rows.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import type { ListFile } from "#runtime/sheets/sheet.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
+import type { Language } from "#words/index.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import { counterFeaturesOf } from "../counts.ts";
 import { mayReadCode, userBatches, withCodes } from "./code-list.ts";
 import { type CounterFile, readCounterFile } from "./counter-export-parser.ts";
 import type { CodeReading } from "./readings.ts";
 import { findCodeMaker } from "./registry.ts";
-import type { Language } from "../../../words/index.ts";
 
 /** Maximum number of unknown codes listed in a refusal. */
 const maxNamedCodes = 5;

@@ -1,6 +1,6 @@
 // Interprets a column header in a copier's counter export by its words, in any order, since manufacturers put
 // the function first or last. Pure.
-import { foldForSearch } from "../../../domain/search-text.ts";
+import { foldForSearch } from "#domain/search-text.ts";
 
 /** "color" means any non-black page; "full", "single" and "two" are its subtypes. */
 export type HeaderColor = "black" | "full" | "single" | "two" | "color";

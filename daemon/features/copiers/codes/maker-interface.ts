@@ -1,7 +1,7 @@
 // Describes a copier manufacturer's user codes: the user list that its copiers import, and the column that
 // identifies a user in their exported counters.
-import type { CounterFeature, ProfileProof } from "../../../domain/printers/copier.ts";
-import type { CopierCode } from "../../../printing/printers/copier-codes.ts";
+import type { CounterFeature, ProfileProof } from "#domain/printers/copier.ts";
+import type { CopierCode } from "#printing/printers/copier-codes.ts";
 
 /** A user on the list of user codes that is loaded into a copier. */
 export interface CopierCodeUser extends CopierCode {

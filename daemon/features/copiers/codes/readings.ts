@@ -1,12 +1,12 @@
 // Compares a copier's per-user counter export with the previous one and attributes the new pages to each
 // user. Pure.
 import { createHash } from "node:crypto";
-import type { CodeReset } from "../../../domain/printers/copier.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { type LongWork, mapInSteps, sortInSteps } from "../../../domain/long-work.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type LongWork, mapInSteps, sortInSteps } from "#domain/long-work.ts";
+import type { CodeReset } from "#domain/printers/copier.ts";
+import { counterNames } from "#domain/printers/counter-names.ts";
 import { addUnbookedPages } from "../attribution.ts";
 import type { CopierRecord, UnbookedPages } from "../copier-state-file.ts";
-import { counterNames } from "../../../domain/printers/counter-names.ts";
 import { type CounterAlarm, type Counts, hasSizeCounters } from "../counts.ts";
 import { type MadePages, pagesMadeBetween } from "../made-pages.ts";
 import type { CountedCode } from "./counter-export-parser.ts";

@@ -1,8 +1,8 @@
 // Meters a copier through its coin-box interface and an isolated I/O module: a relay enables copying, and the
 // copier sends one pulse per side.
-import type { IoModule } from "../../../../devices/index.ts";
-import type { CopierFunction } from "../../../domain/printers/copier.ts";
-import type { CounterName } from "../../../domain/printers/counter-names.ts";
+import type { IoModule } from "#devices/index.ts";
+import type { CopierFunction } from "#domain/printers/copier.ts";
+import type { CounterName } from "#domain/printers/counter-names.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
 /** Wiring of a copier's interface to the module: which relay opens a function, and which input counts it. */

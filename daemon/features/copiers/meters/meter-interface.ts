@@ -1,6 +1,6 @@
 // The interface for reading a copier's counters and, where possible, locking and unlocking it.
-import type { CopierFunction } from "../../../domain/printers/copier.ts";
-import type { PrinterState } from "../../../printing/printers/snmp/mib.ts";
+import type { CopierFunction } from "#domain/printers/copier.ts";
+import type { PrinterState } from "#printing/printers/snmp/mib.ts";
 import type { Counts } from "../counts.ts";
 
 export interface CopierMeter {

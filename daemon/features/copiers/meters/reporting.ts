@@ -1,15 +1,15 @@
 // Records in the replicated state which counters were detected on a copier, so that every box can show them
 // and book scans accordingly.
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import type { Copier, FoundCounters } from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Copier, FoundCounters } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
+import { findLayoutByName, findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import { standardMaker } from "#printing/printers/snmp/makers/standard.ts";
 import { type Counts, counterFeaturesOf } from "../counts.ts";
-import type { CopierMaker } from "../../../printing/printers/snmp/makers/maker-interface.ts";
-import { findLayoutByName, findMakerByName } from "../../../printing/printers/snmp/makers/registry.ts";
-import { standardMaker } from "../../../printing/printers/snmp/makers/standard.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
 interface ReportingParts extends Pick<Core, "clock" | "log"> {

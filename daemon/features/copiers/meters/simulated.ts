@@ -1,7 +1,7 @@
 // A simulated copier whose panel is operated from the demo. It locks and unlocks like a copier with a
 // coin-box interface.
-import type { CopierFunction } from "../../../domain/printers/copier.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { CopierFunction } from "#domain/printers/copier.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Counts } from "../counts.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 

@@ -1,22 +1,22 @@
 // Reads a copier's counters over SNMP using its manufacturer's profile, and detects which profile fits a
 // machine.
-import { defined } from "../../../domain/defined.ts";
-import type { SizedKind } from "../../../domain/printers/counter-names.ts";
-import { toIdentifier } from "../../../domain/printers/device-identity.ts";
-import { sizeRows } from "../../../domain/printers/size-rows.ts";
-import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
+import { defined } from "#domain/defined.ts";
+import type { SizedKind } from "#domain/printers/counter-names.ts";
+import { toIdentifier } from "#domain/printers/device-identity.ts";
+import { sizeRows } from "#domain/printers/size-rows.ts";
+import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
+import { type AgentReader, CounterAgent } from "#printing/printers/snmp/counter-agent.ts";
 import {
   readMachineCounters,
   readReportedMaker,
   readRowPapers,
-} from "../../../printing/printers/snmp/machine-counters.ts";
-import { decodeText, mibColumns, type PrinterState, readState } from "../../../printing/printers/snmp/mib.ts";
-import { printerFault } from "../../../runtime/faults.ts";
+} from "#printing/printers/snmp/machine-counters.ts";
+import type { CopierMaker, CounterLayout } from "#printing/printers/snmp/makers/maker-interface.ts";
+import { copierMakers } from "#printing/printers/snmp/makers/registry.ts";
+import { standardMaker } from "#printing/printers/snmp/makers/standard.ts";
+import { decodeText, mibColumns, type PrinterState, readState } from "#printing/printers/snmp/mib.ts";
+import { printerFault } from "#runtime/faults.ts";
 import { areCountsEqual, type Counts } from "../counts.ts";
-import type { CopierMaker, CounterLayout } from "../../../printing/printers/snmp/makers/maker-interface.ts";
-import { copierMakers } from "../../../printing/printers/snmp/makers/registry.ts";
-import { standardMaker } from "../../../printing/printers/snmp/makers/standard.ts";
-import { type AgentReader, CounterAgent } from "../../../printing/printers/snmp/counter-agent.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
 interface MeterOptions {

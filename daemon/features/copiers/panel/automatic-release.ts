@@ -1,15 +1,15 @@
 // Prints what a card would print by itself at a terminal, for somebody who has signed in at a copier's panel.
-import type { Accounting } from "../../../accounting.ts";
-import { panelPlaceOf } from "../../../domain/printers/copier-panel.ts";
-import type { CopierName, JobId, PrinterName } from "../../../domain/ids.ts";
-import { isHeld, isLabelledConfidential, lockOf } from "../../../domain/jobs/job.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Releases } from "../../../printing/jobs/release.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { finishUrgently } from "../../../runtime/event-loop.ts";
-import type { ConfirmedJob } from "../../../terminals/confirmed-job.ts";
-import { quotePrices, toPerson } from "../../../terminals/effect-runner.ts";
+import type { Accounting } from "#accounting.ts";
+import type { CopierName, JobId, PrinterName } from "#domain/ids.ts";
+import { isHeld, isLabelledConfidential, lockOf } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Releases } from "#printing/jobs/release.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { finishUrgently } from "#runtime/event-loop.ts";
+import type { ConfirmedJob } from "#terminals/confirmed-job.ts";
+import { quotePrices, toPerson } from "#terminals/effect-runner.ts";
 import {
   isCheaperElsewhere,
   listPriceQueries,
@@ -17,9 +17,9 @@ import {
   ruledChangesOf,
   withJobs,
   withPrices,
-} from "../../../terminals/job-selection.ts";
-import { listAutomaticRows, toUnpricedOrders } from "../../../terminals/printing-transitions.ts";
-import type { TerminalService } from "../../../terminals/terminal-service-interface.ts";
+} from "#terminals/job-selection.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { listAutomaticRows, toUnpricedOrders } from "#terminals/transitions/printing-transitions.ts";
 
 export interface ReleaseParts {
   readonly accounting: Pick<Accounting, "query">;

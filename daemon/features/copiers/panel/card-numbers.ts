@@ -1,5 +1,5 @@
 // Converts the number that a copier's reader gives into the spellings under which that card may be registered. Pure.
-import type { CardNotation } from "../../../domain/printers/copier-panel.ts";
+import type { CardNotation } from "#domain/printers/copier-panel.ts";
 
 /** The lengths of chips' numbers in hexadecimal digits. A decimal number does not show its leading zeros. */
 const hexLengths = [6, 8, 10, 14, 16, 20] as const;

@@ -1,11 +1,11 @@
 // The copiers whose panels this box answers: their IP addresses, their last requests, and the pace of look-ups.
 import { lookup } from "node:dns/promises";
 import { isIP, SocketAddress } from "node:net";
-import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/printers/copier.ts";
-import type { CardNotation, PanelOutcome } from "../../../domain/printers/copier-panel.ts";
-import type { CopierName } from "../../../domain/ids.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import type { Core } from "#core.ts";
+import type { CopierName } from "#domain/ids.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { CardNotation, PanelOutcome } from "#domain/printers/copier-panel.ts";
+import { Fault } from "#runtime/faults.ts";
 
 export interface LastRequest {
   readonly at: number;

@@ -1,17 +1,17 @@
 // Checks the secrets, cards and logins that come over one connection from a copier's address.
-import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/printers/copier.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Copier } from "#domain/printers/copier.ts";
 import {
   type CardNotation,
   cardNotations,
   type PanelOutcome,
   panelPlaceOf,
-} from "../../../domain/printers/copier-panel.ts";
-import { defined } from "../../../domain/defined.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { say } from "../../../words/index.ts";
-import type { SignIn } from "../../sign-in/index.ts";
+} from "#domain/printers/copier-panel.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
+import { say } from "#words/index.ts";
 import { listCardSpellings } from "./card-numbers.ts";
 import type { KnownCopiers } from "./known-copiers.ts";
 import type { PanelClient } from "./ldap/conversation.ts";
@@ -100,7 +100,7 @@ export class CopierClient implements PanelClient {
     const { cards } = copier.panel;
     this.#betterCards = undefined;
     const number = this.#findRegistered(text, cards) ?? listCardSpellings(text, cards)[0];
-    // Text that is no number in this notation counts as a wrong try too, under a spelling that no card has.
+    // Text that is no number in this notation counts as a failed attempt too, under a spelling that no card has.
     const found = await this.#parts.signIn.byCard(number ?? `\0${text}`, panelPlaceOf(copier.name));
     if (isRefusal(found)) {
       if (found.refused !== "sign-in-failed") return outcomeOf(found);

@@ -1,10 +1,10 @@
 // Runs the LDAP listeners for the copiers' panels. A box loads this file only once one of its copiers needs it.
-import type { StartupCore } from "../../../core.ts";
-import type { Copier } from "../../../domain/printers/copier.ts";
-import type { PanelTrial } from "../../../domain/printers/copier-panel.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { Certificates } from "../../network/index.ts";
-import type { SignIn } from "../../sign-in/index.ts";
+import type { StartupCore } from "#core.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { PanelTrial } from "#domain/printers/copier-panel.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Certificates } from "#features/network/index.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
 import { KnownCopiers } from "./known-copiers.ts";
 import { type LdapListener, startLdapListener } from "./ldap/listener.ts";
 import { CopierClient } from "./panel-client.ts";

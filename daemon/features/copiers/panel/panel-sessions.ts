@@ -1,13 +1,14 @@
 // Admits or refuses the people who have proved who they are at a panel, and ends their sessions: LDAP has no
 // sign-out. A panel cannot be locked again, so the copies after a sign-in that prints are charged to nobody.
-import type { Copier } from "../../../domain/printers/copier.ts";
-import { type PanelOutcome, panelPlaceOf } from "../../../domain/printers/copier-panel.ts";
-import type { CopierName, UserId } from "../../../domain/ids.ts";
-import { hasPermission } from "../../../domain/access/role-permissions.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { waitAtMost } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { TerminalSessionLog } from "../../../terminals/terminal-session-log.ts";
+
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import type { CopierName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { type PanelOutcome, panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import { waitAtMost } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { findCopyObstacle } from "../allowed-functions.ts";
 import type { Copiers } from "../copiers.ts";
 import { toTermsQuery } from "../session-standing.ts";

@@ -1,9 +1,9 @@
 // Tries a copier's panel. First a sign-in has to lead to a copy; then a refused sign-in has to lead to none. In
 // this order the trial also catches a copier that remembers people and lets them in by itself.
-import { type Copier, copierFunctions } from "../../../domain/printers/copier.ts";
-import type { PanelTrial, PanelTrialPart } from "../../../domain/printers/copier-panel.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+import { type Copier, copierFunctions } from "#domain/printers/copier.ts";
+import type { PanelTrial, PanelTrialPart } from "#domain/printers/copier-panel.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { counterDelta } from "../counts.ts";
 import type { CopierMeter } from "../meters/meter-interface.ts";
 import type { PanelSessions } from "./panel-sessions.ts";

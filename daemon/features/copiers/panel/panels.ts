@@ -1,6 +1,6 @@
 // Follows which copiers of this box have sign-in on their panel, and loads the LDAP server for the first of them.
-import type { Copier } from "../../../domain/printers/copier.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import type { PanelParts, PanelServer } from "./panel-server.ts";
 
 export class Panels {

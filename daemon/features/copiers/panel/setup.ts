@@ -1,15 +1,16 @@
 // Turns sign-in on a copier's panel on, and saves the results of its trial.
-import { type Copier, controlOf } from "../../../domain/printers/copier.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
 import {
   type PanelSetup,
   type PanelTrial,
   type PanelTrialPart,
   panelMakes,
-} from "../../../domain/printers/copier-panel.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Random } from "../../../runtime/random.ts";
+} from "#domain/printers/copier-panel.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Random } from "#runtime/random.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import type { CopiersContext } from "../service.ts";
 

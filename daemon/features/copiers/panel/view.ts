@@ -1,13 +1,14 @@
 // Presents a panel's set-up, with what to type into the copier.
-import { type Copier, controlOf } from "../../../domain/printers/copier.ts";
-import { panelBase, panelBindNameOf } from "../../../domain/printers/copier-panel.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { pageAddress } from "../../../runtime/addresses.ts";
-import { type Language, say } from "../../../words/index.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { panelBase, panelBindNameOf } from "#domain/printers/copier-panel.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { pageAddress } from "#runtime/network/addresses.ts";
+import { type Language, say } from "#words/index.ts";
+import type { PanelView } from "../routes/panel.ts";
 import type { CopiersContext } from "../service.ts";
 import { makeForms, type PanelField, panelFields } from "./makes.ts";
-import type { PanelView } from "../routes/panel.ts";
 
 /** Gives the box's own IP address, since the site's name may lead to any box of a cluster. */
 function findOwnHost({ config: { listen } }: CopiersContext): string | undefined {

@@ -1,15 +1,10 @@
 // API routes for sign-in on a copier's own panel.
 import { z } from "zod";
-import { copierControls } from "../../../domain/printers/copier.ts";
-import {
-  cardNotations,
-  panelMakes,
-  panelOutcomes,
-  panelTrialParts,
-} from "../../../domain/printers/copier-panel.ts";
-import { type CopierName, namePattern } from "../../../domain/ids.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, time } from "../../../http/schemas/shapes.ts";
+import { type CopierName, namePattern } from "#domain/ids.ts";
+import { copierControls } from "#domain/printers/copier.ts";
+import { cardNotations, panelMakes, panelOutcomes, panelTrialParts } from "#domain/printers/copier-panel.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, time } from "#http/schemas/shapes.ts";
 import { panelFields } from "../panel/makes.ts";
 
 const cards = z

@@ -1,5 +1,5 @@
 // French texts for sign-in on a copier's own panel.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { panel as english } from "./panel.en.ts";
 
 export const panel: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // Commands `ledger mistakes` and `ledger correct`.
-import { command, type Context, type Output } from "../../../cli/declare.ts";
+import { type Context, command, type Output } from "#cli/declare.ts";
 
 export const mistakeVerbs = [
   command("mistakes", { run: listMistakes }),

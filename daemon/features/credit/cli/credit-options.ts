@@ -1,6 +1,6 @@
 // Options that say how the credit in a list is booked.
-import { choice, text, usageError } from "../../../cli/declare.ts";
-import { creditOrigins } from "../../../domain/money/credit-origin.ts";
+import { choice, text, usageError } from "#cli/declare.ts";
+import { creditOrigins } from "#domain/money/credit-origin.ts";
 
 /** The last day of free credit. */
 export const lastDayOption = text("cli.option.grant-until").parse((day) => {

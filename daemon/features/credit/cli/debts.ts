@@ -1,15 +1,15 @@
 // Commands `debt`: list, settle or write off debts.
 import {
-  amount,
   type Arguments,
-  command,
+  amount,
   type Context,
+  command,
   flag,
   keyOption,
   noun,
   type Output,
   text,
-} from "../../../cli/declare.ts";
+} from "#cli/declare.ts";
 
 const options = {
   amount: amount("cli.option.debt-amount"),

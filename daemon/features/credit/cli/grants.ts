@@ -10,9 +10,9 @@ import {
   reasonOption,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { spans } from "../../../domain/calendar.ts";
-import { type UnitKind, unitKinds } from "../../../domain/people/organisational-unit.ts";
+} from "#cli/declare.ts";
+import { spans } from "#domain/calendar.ts";
+import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
 import { lastDayOption } from "./credit-options.ts";
 import { movementOptions } from "./top-ups.ts";
 

@@ -1,12 +1,12 @@
 // Commands `ledger`. They query the running box, or read the data directory of a stopped one.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { mentionOlder } from "../../../cli/all-pages.ts";
-import { choice, command, type Context, noun, type Output, text } from "../../../cli/declare.ts";
-import { translateKeyword } from "../../../cli/keywords.ts";
-import { isFault } from "../../../runtime/faults.ts";
-import type { Language } from "../../../words/index.ts";
-import { movementLabelOf } from "../../../words/movement-label.ts";
+import { mentionOlder } from "#cli/all-pages.ts";
+import { type Context, choice, command, noun, type Output, text } from "#cli/declare.ts";
+import { translateKeyword } from "#cli/keywords.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Language } from "#words/index.ts";
+import { movementLabelOf } from "#words/money/movement-label.ts";
 import { mistakeVerbs } from "./book-mistakes.ts";
 import { suspenseVerbs } from "./suspense.ts";
 
@@ -108,7 +108,7 @@ interface StoppedBooks {
 async function openStoppedBooks(context: Context, error: unknown): Promise<StoppedBooks> {
   const file = join(context.data, "books.sqlite");
   if (!context.local || !isFault(error, "not-running") || !existsSync(file)) throw error;
-  const { openBooks } = await import("../../../books/index.ts");
+  const { openBooks } = await import("#books/index.ts");
   return openBooks(file, { readOnly: true });
 }
 

@@ -1,5 +1,5 @@
 // Command `payout`: lists the credit of people who left, and records that it was paid back.
-import { command, keyOption, noun, text } from "../../../cli/declare.ts";
+import { command, keyOption, noun, text } from "#cli/declare.ts";
 
 export const payOutCommands = noun("payout", [
   command("list", {

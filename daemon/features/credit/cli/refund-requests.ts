@@ -1,6 +1,6 @@
 // Command `refund`: lists and decides the refunds that users ask for.
-import { command, noun, reasonOption, text } from "../../../cli/declare.ts";
-import { describeDecision } from "../../../words/refunds.ts";
+import { command, noun, reasonOption, text } from "#cli/declare.ts";
+import { describeDecision } from "#words/money/refunds.ts";
 
 export const refundCommands = noun("refund", [
   command("list", {

@@ -1,6 +1,6 @@
 // Commands `ledger suspense` and `ledger clear`: list the rows of the suspense account, and clear one.
-import { choice, command, text } from "../../../cli/declare.ts";
-import { clearingWays } from "../../../domain/money/suspense.ts";
+import { choice, command, text } from "#cli/declare.ts";
+import { clearingWays } from "#domain/money/suspense.ts";
 
 export const suspenseVerbs = [
   command("suspense", {

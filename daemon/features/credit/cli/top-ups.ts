@@ -1,7 +1,7 @@
 // Commands that book money on one account, such as `topup` and `adjust`. Each run uses one idempotency key,
 // so retries book only once.
-import { amount, command, type Command, keyOption, reasonOption } from "../../../cli/declare.ts";
-import type { MovementWith } from "../../../domain/money/movement.ts";
+import { amount, type Command, command, keyOption, reasonOption } from "#cli/declare.ts";
+import type { MovementWith } from "#domain/money/movement.ts";
 
 export const movementOptions = { amount: amount(), reason: reasonOption.required(), key: keyOption };
 

@@ -1,5 +1,5 @@
 // Command `transfer`: lets users give credit to each other, or stops it.
-import { command, onOrOff } from "../../../cli/declare.ts";
+import { command, onOrOff } from "#cli/declare.ts";
 
 export const transferCommand = command("transfer <state>", {
   options: { state: onOrOff.as("open") },

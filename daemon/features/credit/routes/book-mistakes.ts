@@ -1,8 +1,8 @@
 // API routes that list wrongly written ledger rows and add correcting entries.
 import { z } from "zod";
-import { mistakeKinds } from "../../../domain/money/book-mistakes.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { mistakeKinds } from "#domain/money/book-mistakes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { count, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const mistake = z
   .object({
@@ -56,7 +56,7 @@ export const bookMistakeRoutes = defineRoutes("books", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     body: z.strictObject({ row: z.string().max(256).exactOptional() }),
     answer: z.object({ corrected: z.int() }),
   },

@@ -1,9 +1,9 @@
 // API routes that list the debts of guests and of people who left, and mark them paid or written off.
 import { z } from "zod";
-import type { UserId } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { amount, moneyOut, queryBoolean, text } from "../../../http/schemas/shapes.ts";
-import { debtorStandings } from "../../../state/debtors.ts";
+import type { UserId } from "#domain/ids.ts";
+import { defineRoutes } from "#http/route.ts";
+import { amount, moneyOut, queryBoolean, text } from "#http/schemas/shapes.ts";
+import { debtorStandings } from "#state/money/debtors.ts";
 
 const debtorView = z
   .object({
@@ -40,7 +40,7 @@ export const debtRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     body: z.strictObject({

@@ -1,8 +1,8 @@
 // Routes of the search for movements of money.
 import { z } from "zod";
-import { adjustmentPurposes, unpaidOrigins } from "../../../domain/money/credit-origin.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, time, purse, byName } from "../../../http/schemas/shapes.ts";
+import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
+import { defineRoutes } from "#http/route.ts";
+import { byName, count, moneyOut, purse, time } from "#http/schemas/shapes.ts";
 
 const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
 

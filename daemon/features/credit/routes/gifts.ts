@@ -1,9 +1,9 @@
 // API routes that offer the same credit to several people, say first what that costs, and take it back.
 import { z } from "zod";
-import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
-import { amount, moneyOut, text } from "../../../http/schemas/shapes.ts";
+import { unitKinds } from "#domain/people/organisational-unit.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { amount, moneyOut, text } from "#http/schemas/shapes.ts";
 import { lastDay } from "./grants.ts";
 
 const userIds = z.array(z.string().min(1).max(64)).min(1);
@@ -73,7 +73,7 @@ export const giftRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     body: order,
@@ -86,7 +86,7 @@ export const giftRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "by-key",
     body: reversal,

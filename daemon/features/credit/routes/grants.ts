@@ -1,17 +1,9 @@
 // API routes for grants: free credit that expires, given once to a person or each period to a group's
 // members.
 import { z } from "zod";
-import { spans } from "../../../domain/calendar.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import {
-  amount,
-  done,
-  groupName,
-  moneyOut,
-  text,
-  typedLogin,
-  usableAmount,
-} from "../../../http/schemas/shapes.ts";
+import { spans } from "#domain/calendar.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { amount, done, groupName, moneyOut, text, typedLogin, usableAmount } from "#http/schemas/shapes.ts";
 
 /** The API fields that break a person's credit down into own money, debt and free credit (grants). */
 export const creditParts = {
@@ -65,7 +57,7 @@ export const grantRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     params: z.object({ login: typedLogin }),
@@ -89,7 +81,7 @@ export const grantRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     params: group,

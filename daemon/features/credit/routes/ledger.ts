@@ -1,9 +1,9 @@
 // Routes of the ledger: its dump, its verification, its yearly archive, and the statement of one user.
 import { z } from "zod";
-import { adjustmentPurposes, unpaidOrigins } from "../../../domain/money/credit-origin.ts";
-import { paymentMeans } from "../../../domain/money/movement.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { count, moneyOut, time, typedLogin, byName } from "../../../http/schemas/shapes.ts";
+import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
+import { paymentMeans } from "#domain/money/movement.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { byName, count, moneyOut, time, typedLogin } from "#http/schemas/shapes.ts";
 
 const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
 

@@ -1,8 +1,8 @@
 // Pay-outs: the credit that people who left get back.
 import { z } from "zod";
-import type { UserId } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { amount, moneyOut, text } from "../../../http/schemas/shapes.ts";
+import type { UserId } from "#domain/ids.ts";
+import { defineRoutes } from "#http/route.ts";
+import { amount, moneyOut, text } from "#http/schemas/shapes.ts";
 
 const leaverView = z
   .object({
@@ -35,7 +35,7 @@ export const payOutRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({

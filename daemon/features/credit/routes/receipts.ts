@@ -1,9 +1,9 @@
 // API routes for a user's receipts and the monthly VAT totals.
 import { z } from "zod";
-import type { RowId } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { priceBreakdownFields } from "../../../http/schemas/price-line.ts";
-import { moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
+import type { RowId } from "#domain/ids.ts";
+import { defineRoutes } from "#http/route.ts";
+import { priceBreakdownFields } from "#http/schemas/price-line.ts";
+import { byName, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const vat = {
   /** VAT rate in thousandths of the net amount: 200 is 20 %. */

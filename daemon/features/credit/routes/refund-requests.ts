@@ -1,8 +1,8 @@
 // Refunds that users ask for, and their decision by an operator.
 import { z } from "zod";
-import type { ReservationId } from "../../../domain/ids.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, jobId, moneyOut, purse, text, time } from "../../../http/schemas/shapes.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { amount, jobId, moneyOut, purse, text, time } from "#http/schemas/shapes.ts";
 
 const decision = z.object({
   amount: moneyOut,
@@ -93,7 +93,7 @@ export const refundRequestRoutes = defineRoutes("me", {
     subject: "books",
     who: "operator",
     permission: "money.refund",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "runs-again",
     params: requestParams,

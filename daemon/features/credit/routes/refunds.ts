@@ -1,7 +1,7 @@
 // What a job cost, what was refunded of it, and what still can be.
 import { z } from "zod";
-import { priceLine } from "../../../http/schemas/price-line.ts";
-import { moneyOut, purse } from "../../../http/schemas/shapes.ts";
+import { priceLine } from "#http/schemas/price-line.ts";
+import { moneyOut, purse } from "#http/schemas/shapes.ts";
 
 export const jobMoney = z.object({
   /** The itemised prices that make up the charge. */

@@ -1,9 +1,9 @@
 // API routes that list the rows of the suspense account, and clear one.
 import { z } from "zod";
-import type { RowId } from "../../../domain/ids.ts";
-import { clearingWays, suspenseReasons } from "../../../domain/money/suspense.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import type { RowId } from "#domain/ids.ts";
+import { clearingWays, suspenseReasons } from "#domain/money/suspense.ts";
+import { defineRoutes } from "#http/route.ts";
+import { moneyOut, text, time } from "#http/schemas/shapes.ts";
 
 const suspendedRow = z
   .object({
@@ -41,7 +41,7 @@ export const suspenseRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({

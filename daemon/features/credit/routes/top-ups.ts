@@ -1,8 +1,8 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
-import { amount, moneyOut, text, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
 
@@ -25,7 +25,7 @@ export const topUpRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.add",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     params,
@@ -82,7 +82,7 @@ export const topUpRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     params,

@@ -1,7 +1,7 @@
 // Transfers: credit that users give to each other.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, done, moneyOut, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { amount, done, moneyOut, typedLogin } from "#http/schemas/shapes.ts";
 
 export const transferRoutes = defineRoutes("books", {
   "POST /api/v1/me/transfers": {
@@ -12,7 +12,7 @@ export const transferRoutes = defineRoutes("books", {
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({ to: typedLogin, amount }),

@@ -1,7 +1,7 @@
 // Routes for the rule that says when VAT is due.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { version } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { version } from "#http/schemas/shapes.ts";
 
 const vatRule = z.object({
   due: z.enum(["print", "payment"]),

@@ -1,7 +1,7 @@
 // French texts for debts: as shown to the user, listed for the accountant, and reported when they block an
 // erasure.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { debts as english } from "./debts.en.ts";
 
 export const debts: Translation<typeof english> = {

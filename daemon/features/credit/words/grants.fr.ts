@@ -1,6 +1,6 @@
 // French texts for grants, which are free credit with an expiry date.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { grants as english } from "./grants.en.ts";
 
 export const grants: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for the origins of credit (taken, offered, carried over), and for gifts to several people.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { origins as english } from "./origins.en.ts";
 
 export const origins: Translation<typeof english> = {

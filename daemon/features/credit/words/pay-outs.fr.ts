@@ -1,6 +1,6 @@
 // Crédit rendu aux personnes parties.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { payOuts as english } from "./pay-outs.en.ts";
 
 export const payOuts: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // Remboursements demandés par les utilisateurs.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { refundRequests as english } from "./refund-requests.en.ts";
 
 export const refundRequests: Translation<typeof english> = {

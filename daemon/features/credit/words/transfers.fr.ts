@@ -1,6 +1,6 @@
 // Crédit que les utilisateurs se donnent.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { transfers as english } from "./transfers.en.ts";
 
 export const transfers: Translation<typeof english> = {

@@ -3,16 +3,16 @@ import { execFile } from "node:child_process";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Context, Settings } from "../../../cli/declare.ts";
-import { findProgram, findSandbox, rateSandbox } from "../../../runtime/sandbox.ts";
-import type { Key } from "../../../words/en.ts";
-import { formatDate } from "../../../words/format.ts";
-import type { Language } from "../../../words/index.ts";
-import { fill } from "../../../words/say.ts";
-import type { FindingView } from "../routes/status.ts";
+import type { Context, Settings } from "#cli/declare.ts";
+import { findProgram, findSandbox, rateSandbox } from "#runtime/sandbox.ts";
+import type { Key } from "#words/en.ts";
+import { formatDate } from "#words/format.ts";
+import type { Language } from "#words/index.ts";
+import { fill } from "#words/say.ts";
 import { checkDataDirectory } from "../findings/data-directory.ts";
 import { type FindingFacts, urgentFinding } from "../findings/finding.ts";
 import { checkOfficePackages } from "../findings/machine.ts";
+import type { FindingView } from "../routes/status.ts";
 
 const adviceFinding = (code: string, facts: FindingFacts["facts"] = {}): FindingFacts => ({
   level: "advice",

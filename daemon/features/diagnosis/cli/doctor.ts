@@ -1,12 +1,12 @@
 // The `doctor` command, which lists problems and their remedies. It checks the local machine, and asks the
 // running box for its own findings.
-import { command, type Context, type Lines, type Output, type Settings, text } from "../../../cli/declare.ts";
-import { isFault } from "../../../runtime/faults.ts";
-import type { Key } from "../../../words/en.ts";
-import { fill } from "../../../words/say.ts";
+import { type Context, command, type Lines, type Output, type Settings, text } from "#cli/declare.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Key } from "#words/en.ts";
+import { summarizeFindings } from "#words/problems/findings.ts";
+import { fill } from "#words/say.ts";
 import type { FindingView, StatusView } from "../routes/status.ts";
 import { checkMachine } from "./doctor-machine-checks.ts";
-import { summarizeFindings } from "../../../words/findings.ts";
 
 export const doctorCommand = command("doctor", {
   options: { config: text("cli.option.config") },

@@ -1,11 +1,12 @@
 // Command `status`.
-import { command, type Context, flattenLines, type Lines } from "../../../cli/declare.ts";
-import { translateKeyword } from "../../../cli/keywords.ts";
-import { formatBytes } from "../../../words/format.ts";
-import { printerLabel } from "../../printers/cli.ts";
+
+import { ProblemAnswer } from "#cli/client.ts";
+import { type Context, command, flattenLines, type Lines } from "#cli/declare.ts";
+import { translateKeyword } from "#cli/keywords.ts";
+import { printerLabel } from "#features/printers/cli.ts";
+import { formatBytes } from "#words/format.ts";
+import { summarizeFindings } from "#words/problems/findings.ts";
 import type { StatusView } from "../routes/status.ts";
-import { summarizeFindings } from "../../../words/findings.ts";
-import { ProblemAnswer } from "../../../cli/client.ts";
 
 export const statusCommand = command("status", {
   route: "GET /api/v1/status",

@@ -1,17 +1,18 @@
 // Lists the servers that the box connects to, derived from what is switched on.
-import { pushServiceHosts } from "../../../domain/reports/push-address.ts";
-import { serverOf } from "../../../domain/jobs/scan.ts";
+
+import { serverOf } from "#domain/jobs/scans/scan.ts";
+import { pushServiceHosts } from "#domain/reports/push-address.ts";
+import { listSourceAddresses } from "#features/directories/index.ts";
+import { findPaymentProvider } from "#features/payments/index.ts";
+import { listProviderAddresses } from "#features/sign-in/index.ts";
+import { findMailbox, listMailServers } from "#runtime/mail/mail-accounts.ts";
+import { parseHostAndPort } from "#runtime/network/network-test.ts";
 import {
   chooseRoute,
   hostAndPortOf,
   proxyAddressOf,
   type RouteParts,
-} from "../../../runtime/outgoing/proxy-routing.ts";
-import { findMailbox, listMailServers } from "../../../runtime/mail/mail-accounts.ts";
-import { parseHostAndPort } from "../../../runtime/network-test.ts";
-import { listSourceAddresses } from "../../directories/index.ts";
-import { findPaymentProvider } from "../../payments/index.ts";
-import { listProviderAddresses } from "../../sign-in/index.ts";
+} from "#runtime/outgoing/proxy-routing.ts";
 import type { DestinationPurpose, DestinationView } from "../routes/connections.ts";
 import type { DiagnosisContext } from "../service.ts";
 

@@ -1,9 +1,9 @@
 // Tests the proxy and the trusted authorities with real requests of the HTTP client that all features use.
-import { proxyPattern } from "../../../../config/index.ts";
-import { type NetworkTestResult, toFailedTest } from "../../../runtime/network-test.ts";
-import { findBlockPage } from "../../../runtime/outgoing/block-page.ts";
-import { createHttpClient, type HttpClient, readText } from "../../../runtime/outgoing/http-client.ts";
-import { proxyAddressOf } from "../../../runtime/outgoing/proxy-routing.ts";
+import { proxyPattern } from "#config/index.ts";
+import { type NetworkTestResult, toFailedTest } from "#runtime/network/network-test.ts";
+import { findBlockPage } from "#runtime/outgoing/block-page.ts";
+import { createHttpClient, type HttpClient, readText } from "#runtime/outgoing/http-client.ts";
+import { proxyAddressOf } from "#runtime/outgoing/proxy-routing.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { goesThroughProxy, listDestinations, routePartsOf } from "./destinations.ts";
 

@@ -1,11 +1,11 @@
 // Findings about boxes that are away from their cluster, cannot come back, or have just come back.
-import { boxOutOfUseMs } from "../../../domain/boxes/box.ts";
-import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money/money.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { formatDate, formatMoney } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/say.ts";
+import { boxOutOfUseMs } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import { money } from "#domain/money/money.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { formatDate, formatMoney } from "#words/format.ts";
+import { type Language, say } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, maxNamesShown, urgentFinding } from "./finding.ts";
 

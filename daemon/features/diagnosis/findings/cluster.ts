@@ -1,10 +1,10 @@
 // Findings about the cluster as a whole: the failures that it can stand, its terminals and its clocks.
-import { findPrecautions } from "../../../boxes/precautions.ts";
-import type { Core } from "../../../core.ts";
-import { votersNeeded } from "../../../domain/boxes/precautions.ts";
-import { doClocksDiffer } from "../../../domain/boxes/clock-trust.ts";
-import { formatDuration } from "../../../words/format.ts";
-import type { Language } from "../../../words/say.ts";
+import { findPrecautions } from "#boxes/precautions.ts";
+import type { Core } from "#core.ts";
+import { doClocksDiffer } from "#domain/boxes/clock-trust.ts";
+import { votersNeeded } from "#domain/boxes/precautions.ts";
+import { formatDuration } from "#words/format.ts";
+import type { Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 

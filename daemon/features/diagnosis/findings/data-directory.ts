@@ -2,7 +2,7 @@
 import { constants } from "node:fs";
 import { access, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { tightRoomBytes } from "../../../printing/spool/spool-quota.ts";
+import { tightRoomBytes } from "#printing/spool/spool-quota.ts";
 import { readDiskSpace } from "../disk-space.ts";
 import { type FindingFacts, urgentFinding } from "./finding.ts";
 

@@ -1,13 +1,13 @@
 // Findings about the data of the box: its store, its keys, its disk, backups and restores.
-import type { Core } from "../../../core.ts";
-import { isBackupOverdue, isOnOwnDisk } from "../../../domain/boxes/nightly-backup.ts";
-import { backupFailureFacts } from "../../../words/backup-failure.ts";
-import { formatDate } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/say.ts";
+import type { Core } from "#core.ts";
+import { isBackupOverdue, isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { formatDate } from "#words/format.ts";
+import { backupFailureFacts } from "#words/problems/backup-failure.ts";
+import { type Language, say } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
 import { type FindingFacts, urgentFinding } from "./finding.ts";
-import { dayMs } from "../../../domain/time-units.ts";
 
 /**
  * How full the replicated store must be, in percent, before the box warns. The store is normally far emptier,

@@ -1,11 +1,7 @@
 // Findings about the machine and its services: programs, settings, clock and certificate.
-import type { Core } from "../../../core.ts";
-import { ownTrustOf } from "../../../domain/boxes/clock-trust.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { listMissingOfficePackages } from "../../../printing/documents/convert/pdf-converters.ts";
-import { printAddress } from "../../../runtime/addresses.ts";
-import { formatDate } from "../../../words/format.ts";
-import type { Language } from "../../../words/say.ts";
+import type { Core } from "#core.ts";
+import { ownTrustOf } from "#domain/boxes/clock-trust.ts";
+import { dayMs } from "#domain/time-units.ts";
 import {
   coversHost,
   describeAcmeProblem,
@@ -13,7 +9,11 @@ import {
   linkOrigin,
   type NetworkService,
   publicAddressOf,
-} from "../../network/index.ts";
+} from "#features/network/index.ts";
+import { listMissingOfficePackages } from "#printing/documents/convert/pdf-converters.ts";
+import { printAddress } from "#runtime/network/addresses.ts";
+import { formatDate } from "#words/format.ts";
+import type { Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
 import { buildInstallCommand, type FindingFacts, maxNamesShown } from "./finding.ts";

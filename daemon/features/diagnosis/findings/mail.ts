@@ -1,21 +1,21 @@
 // Findings about mail: what cannot leave, a mailbox that cannot be read, and a secret that is about to expire.
-import type { Core } from "../../../core.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import { judgeSecretEnd } from "../../../domain/access/secret-expiry.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
-import type { AccountState } from "../../../runtime/mail/account-health.ts";
-import { isAboutOneMail, type MailFailure } from "../../../runtime/mail/mail-failure.ts";
-import { maxQueuedMails } from "../../../runtime/mail/outgoing-mail-queue.ts";
-import { listOAuthAccounts } from "../../../settings/server-passwords.ts";
-import { formatDay } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/say.ts";
+import type { Core } from "#core.ts";
+import { judgeSecretEnd } from "#domain/access/secret-expiry.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { minuteMs } from "#domain/time-units.ts";
 import {
   describeMailProblem,
   describeMailQueue,
   findIncidentRecipients,
   findMailRemedy,
-} from "../../notifications/index.ts";
+} from "#features/notifications/index.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import type { AccountState } from "#runtime/mail/account-health.ts";
+import { isAboutOneMail, type MailFailure } from "#runtime/mail/mail-failure.ts";
+import { maxQueuedMails } from "#runtime/mail/outgoing-mail-queue.ts";
+import { listOAuthAccounts } from "#settings/server-passwords.ts";
+import { formatDay } from "#words/format.ts";
+import { type Language, say } from "#words/say.ts";
 import type { FindingFacts } from "./finding.ts";
 
 export function* checkMail(core: Core, language: Language): Iterable<FindingFacts> {

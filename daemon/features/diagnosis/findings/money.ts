@@ -1,12 +1,12 @@
 // Findings about money: unclaimed coins, online payments, debts and budgets.
-import type { Core } from "../../../core.ts";
-import { currentTakings, dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { formatMoney } from "../../../words/format.ts";
-import type { Language } from "../../../words/say.ts";
+import type { Core } from "#core.ts";
+import { currentTakings, dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { money } from "#domain/money/money.ts";
+import { sumBy } from "#domain/sum.ts";
+import { formatMoney } from "#words/format.ts";
+import type { Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, joinNames, maxNamesShown } from "./finding.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { money } from "../../../domain/money/money.ts";
 
 /**
  * Reports money that was put into a coin acceptor but cannot be attributed to a user. The problem stays

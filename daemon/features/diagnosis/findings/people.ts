@@ -1,20 +1,20 @@
 // Finds problems about people that an administrator should see: sign-in codes that are too short, user
 // directories, cards claimed by two users, and approvals that wait.
-import type { Core } from "../../../core.ts";
-import { keyStateOf } from "../../../domain/access/api-key.ts";
-import { isAwaitingApproval } from "../../../domain/access/approval.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import { newCodeDigits, requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
-import { formatDay } from "../../../words/format.ts";
-import { isMetadataExpired } from "../../../domain/access/identity-provider.ts";
-import { findNameByLogin } from "../../../http/person-names.ts";
-import { describeMetadataProblem } from "../../../words/metadata-problem.ts";
-import type { Language } from "../../../words/say.ts";
-import { describeSourceProblem, listEndingSecrets } from "../../directories/index.ts";
+import type { Core } from "#core.ts";
+import { keyStateOf } from "#domain/access/api-key.ts";
+import { isAwaitingApproval } from "#domain/access/approval.ts";
+import { isMetadataExpired } from "#domain/access/identity-provider.ts";
+import { newCodeDigits, requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { describeSourceProblem, listEndingSecrets } from "#features/directories/index.ts";
+import { findNameByLogin } from "#http/person-names.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { accountControlFrom, recoveryCodesFrom } from "#state/feature-levels.ts";
+import { formatDay } from "#words/format.ts";
+import { describeMetadataProblem } from "#words/problems/metadata-problem.ts";
+import type { Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, maxNamesShown } from "./finding.ts";
-import { accountControlFrom, recoveryCodesFrom } from "../../../state/feature-levels.ts";
 
 /** Reports large transactions that wait for a second administrator's approval. */
 export function* checkApprovals({ accounting, clock }: Core): Iterable<FindingFacts> {

@@ -1,23 +1,23 @@
 // Findings about printers, queues, copiers, the devices of terminals, and jobs.
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import { hasUnprovenCopies } from "../../../domain/printers/format-support.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
-import { countingOf, type Printer } from "../../../domain/printers/printing.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { printerDisplayName } from "../../../http/printer-titles.ts";
-import { formatCount, formatMoney } from "../../../words/format.ts";
-import { fill, type Language } from "../../../words/say.ts";
-import { standstillSentence } from "../../../words/standstill.ts";
-import { supplyName } from "../../../words/supplies.ts";
-import { listOverruns, listUnexplainedTotals } from "../../printers/index.ts";
-import { deviceFacts, deviceFindingCode } from "../../terminals/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { hasUnprovenCopies } from "#domain/printers/format-support.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import { countingOf, type Printer } from "#domain/printers/printing.ts";
+import { sumBy } from "#domain/sum.ts";
+import { listOverruns, listUnexplainedTotals } from "#features/printers/index.ts";
+import { deviceFacts, deviceFindingCode } from "#features/terminals/index.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import { formatCount, formatMoney } from "#words/format.ts";
+import { placeCharges } from "#words/place-usage.ts";
+import { standstillSentence } from "#words/printing/standstill.ts";
+import { supplyName } from "#words/printing/supplies.ts";
+import { fill, type Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
 import { buildInstallCommand, type FindingFacts, maxNamesShown } from "./finding.ts";
-import { placeCharges } from "../../../words/place-usage.ts";
 
 /**
  * How long a job that awaits an administrator's review is listed among the box's problems. It stays in the

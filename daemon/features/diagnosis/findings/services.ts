@@ -1,10 +1,10 @@
 // Findings about the services whose last test failed, and about scans whose owners are in doubt.
-import { type Language, say } from "../../../words/say.ts";
+import { type Language, say } from "#words/say.ts";
 import { serviceNames } from "../routes/services.ts";
 import type { DiagnosisContext } from "../service.ts";
+import { describeLibraryProblem } from "../services/library-service.ts";
 import { findCurrentTest } from "../services/service-table.ts";
 import type { FindingFacts } from "./finding.ts";
-import { describeLibraryProblem } from "../services/library-service.ts";
 
 export async function checkServiceTests(
   context: DiagnosisContext,

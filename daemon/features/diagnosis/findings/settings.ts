@@ -1,11 +1,11 @@
 // Findings about settings: a box that has other values than the site, or does not run with those it was given.
-import { settings } from "../../../../config/index.ts";
-import type { Core } from "../../../core.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { describeSetting } from "../../../http/change-settings.ts";
-import type { Language } from "../../../words/say.ts";
+import { settings } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { describeSetting } from "#http/change-settings.ts";
+import { listUnchangedSecrets } from "#upkeep/secret-withdrawal.ts";
+import type { Language } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
-import { listUnchangedSecrets } from "../../../upkeep/secret-withdrawal.ts";
 
 /** How long a replaced currency is reported. Nothing is left to repair, so no act could end the finding. */
 const currencyAdviceMs = 7 * dayMs;

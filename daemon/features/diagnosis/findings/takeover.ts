@@ -1,14 +1,14 @@
 // Findings about a box that goes on without its voters: whether it could, and what it lacks afterwards.
-import { openSecret } from "../../../access/record-secrets.ts";
-import { hasSiteProof } from "../../../access/site-proof.ts";
-import type { Core } from "../../../core.ts";
-import type { SecretOwner } from "../../../domain/access/secret-owner.ts";
-import { fileLayerOf } from "../../../domain/boxes/stored-settings.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { describeSetting, isObserver } from "../../../http/change-settings.ts";
-import { sharedSettings } from "../../../settings/settings-in-state.ts";
-import { type Language, say } from "../../../words/say.ts";
-import { findPaymentProvider } from "../../payments/index.ts";
+import { openSecret } from "#access/record-secrets.ts";
+import { hasSiteProof } from "#access/site-proof.ts";
+import type { Core } from "#core.ts";
+import type { SecretOwner } from "#domain/access/secret-owner.ts";
+import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { findPaymentProvider } from "#features/payments/index.ts";
+import { describeSetting, isObserver } from "#http/change-settings.ts";
+import { sharedSettings } from "#settings/settings-in-state.ts";
+import { type Language, say } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 
 /** Nothing shows that somebody has dealt with the rows, so they are reported for this long. */
@@ -35,7 +35,7 @@ export function* checkLostSecrets(core: Core, language: Language): Iterable<Find
     stored !== undefined && openSecret(core, { kind, name }, stored) === undefined;
   const lostSettings = sharedSettings.filter(({ name }) => {
     const found = state.resolve(box, name);
-    return found?.isSealed && !state.find(fileLayerOf(box), name) && state.sealedOf(found) === undefined;
+    return found?.isSealed && !state.find(fileLayerOf(box), name) && state.ciphertextOf(found) === undefined;
   });
   const titles = [
     ...lostSettings.map((setting) => describeSetting(setting, language).label),

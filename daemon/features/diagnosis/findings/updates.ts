@@ -1,7 +1,7 @@
 // Findings about updates: one that has stopped or was rolled back, and boxes that cannot take one.
-import { isFailure, isRolloutOpen, updateObstacles } from "../../../domain/boxes/rollout.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { findCulprit, toUpdateStateView } from "../../updates/index.ts";
+import { isFailure, isRolloutOpen, updateObstacles } from "#domain/boxes/rollout.ts";
+import { findCulprit, toUpdateStateView } from "#features/updates/index.ts";
+import { type Language, say } from "#words/index.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 

@@ -1,7 +1,7 @@
 // What runs on this box, and which packages it is made of.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 
 export const aboutView = z
   .object({

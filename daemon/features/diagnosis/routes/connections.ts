@@ -1,6 +1,6 @@
 // Routes that list and test the box's outgoing connections.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 
 const destinationPurposes = [
   "proxy",

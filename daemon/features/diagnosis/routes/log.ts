@@ -1,7 +1,7 @@
 // Routes for searching the box's log and for downloading a diagnostics bundle.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { count, time } from "#http/schemas/shapes.ts";
 
 const levels = ["debug", "info", "warn", "error"] as const;
 

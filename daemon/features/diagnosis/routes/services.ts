@@ -1,8 +1,8 @@
 // Routes that show and test the services that an administrator sets up, such as mail or backups.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
-import { tabTopics } from "../../../domain/boxes/place-kind.ts";
+import { tabTopics } from "#domain/boxes/place-kind.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 
 export const serviceNames = [
   "mail",

@@ -1,10 +1,10 @@
 // API routes for the box's status and the list of its problems.
 import { z } from "zod";
-import { shutOutReasons } from "../../../domain/boxes/offline-status.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
-import { verification } from "../../credit/routes.ts";
-import { clockView } from "../../network/routes.ts";
+import { shutOutReasons } from "#domain/boxes/offline-status.ts";
+import { verification } from "#features/credit/routes.ts";
+import { clockView } from "#features/network/routes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 
 export const statusView = z
   .object({

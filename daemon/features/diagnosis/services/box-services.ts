@@ -1,21 +1,21 @@
 // The services that keep the box itself running: backups, its address and certificate, and updates.
-import { isOnOwnDisk } from "../../../domain/boxes/nightly-backup.ts";
-import { stripUrlCredentials } from "../../../runtime/log.ts";
-import { processor } from "../../../runtime/machine.ts";
-import { backupFailureFacts } from "../../../words/backup-failure.ts";
-import { formatBytes, formatDay } from "../../../words/format.ts";
-import { formatRecent } from "../../../words/recent.ts";
-import { say } from "../../../words/say.ts";
+import { isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
 import {
   describeTestResult,
   linkOrigin,
   publicAddressOf,
   testNameOfBoxes,
   testPublicAddress,
-} from "../../network/index.ts";
-import { readOfferedRelease } from "../../updates/index.ts";
+} from "#features/network/index.ts";
+import { readOfferedRelease } from "#features/updates/index.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { processor } from "#runtime/machine.ts";
+import { formatBytes, formatDay } from "#words/format.ts";
+import { backupFailureFacts } from "#words/problems/backup-failure.ts";
+import { explainConnectionLine } from "#words/problems/connection-failure.ts";
+import { formatRecent } from "#words/recent.ts";
+import { say } from "#words/say.ts";
 import { fail, pass, type ServiceEntry } from "./service-entry.ts";
-import { explainConnectionLine } from "../../../words/connection-failure.ts";
 
 export const backup: ServiceEntry = {
   findings: /^backup-/,

@@ -1,11 +1,11 @@
 // The services that carry messages and documents: mail, printing by mail, copiers, scans and the print room.
-import { refuse } from "../../../domain/refusal.ts";
-import { formatCount } from "../../../words/format.ts";
-import { refusalSentence } from "../../../words/refusal-sentence.ts";
-import { say } from "../../../words/say.ts";
-import { buildTrialMail, describeMailProblem, findMailRemedy } from "../../notifications/index.ts";
+import { refuse } from "#domain/refusal.ts";
+import { buildTrialMail, describeMailProblem, findMailRemedy } from "#features/notifications/index.ts";
+import { formatCount } from "#words/format.ts";
+import { explainConnectionLine } from "#words/problems/connection-failure.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { say } from "#words/say.ts";
 import { fail, joinTitles, pass, type ServiceEntry } from "./service-entry.ts";
-import { explainConnectionLine } from "../../../words/connection-failure.ts";
 
 export const mail: ServiceEntry = {
   findings: /^mail-/,

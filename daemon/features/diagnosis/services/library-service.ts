@@ -1,10 +1,10 @@
 // Describes and tests the library system.
-import { type Config, parseLibraryUrl } from "../../../../config/index.ts";
-import { noonOf } from "../../../domain/calendar.ts";
-import { describeConnectionFailure } from "../../../words/connection-failure.ts";
-import { formatDay } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/say.ts";
-import type { LibraryProblem, LibraryTrial } from "../../sign-in/index.ts";
+import { type Config, parseLibraryUrl } from "#config/index.ts";
+import { noonOf } from "#domain/calendar.ts";
+import type { LibraryProblem, LibraryTrial } from "#features/sign-in/index.ts";
+import { formatDay } from "#words/format.ts";
+import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
+import { type Language, say } from "#words/say.ts";
 import { fail, pass, type ServiceEntry, type ServiceFact, type TestOutcome } from "./service-entry.ts";
 
 /** The TLS alerts of a server that misses the client's certificate, or refuses it. */

@@ -1,21 +1,22 @@
 // Describes and tests the services for directories, sign-in, guests, vouchers and online payment.
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import { money } from "../../../domain/money/money.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { finishInTurns } from "../../../runtime/event-loop.ts";
-import { formatCount, formatMoney } from "../../../words/format.ts";
-import { formatRecent } from "../../../words/recent.ts";
-import { refusalSentence } from "../../../words/refusal-sentence.ts";
-import { say } from "../../../words/say.ts";
-import { describeSourceProblem, trySavedSource } from "../../directories/index.ts";
-import { runContractTrial } from "../../payments/index.ts";
+
+import { isSecretElsewhere } from "#access/record-secrets.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { money } from "#domain/money/money.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { describeSourceProblem, trySavedSource } from "#features/directories/index.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { runContractTrial } from "#features/payments/index.ts";
+import { describeAdvice, tryProvider } from "#features/sign-in/index.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
+import { formatCount, formatMoney } from "#words/format.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { formatRecent } from "#words/recent.ts";
+import { say } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { fail, joinTitles, pass, type ServiceEntry, type TestOutcome } from "./service-entry.ts";
-import { describeAdvice, tryProvider } from "../../sign-in/index.ts";
-import { linkOrigin } from "../../network/index.ts";
-import { isSecretElsewhere } from "../../../access/record-secrets.ts";
 
 /** Tries the records one after the other, and names the first that fails. */
 async function tryEach<T extends { readonly name: string; readonly title?: string }>(

@@ -1,7 +1,8 @@
 // Defines the interface that each service implements, so that the console can show it as a card.
-import type { Key } from "../../../words/en.ts";
-import type { Language } from "../../../words/say.ts";
-import type { TrialCard } from "../../sign-in/index.ts";
+
+import type { TrialCard } from "#features/sign-in/index.ts";
+import type { Key } from "#words/en.ts";
+import type { Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 
 export interface TestOutcome {

@@ -1,18 +1,19 @@
 // Lists the services with their state, and runs their tests.
-import { defined } from "../../../domain/defined.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type Language, say } from "../../../words/say.ts";
+
+import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import type { TrialCard } from "#features/sign-in/index.ts";
+import { toFullLanguage } from "#words/index.ts";
+import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
+import { type Language, say } from "#words/say.ts";
 import { listHeadlineFindings } from "../findings.ts";
 import { type ServiceName, type ServiceView, serviceNames } from "../routes/services.ts";
 import type { FindingView } from "../routes/status.ts";
 import type { DiagnosisContext } from "../service.ts";
-import { entries, findCurrentTest, hashSetup } from "./service-table.ts";
 import { fail, type ServiceFact } from "./service-entry.ts";
-import type { TrialCard } from "../../sign-in/index.ts";
-import { classifyConnectionError } from "../../../domain/boxes/connection-failure.ts";
-import { describeConnectionFailure } from "../../../words/connection-failure.ts";
-import { toFullLanguage } from "../../../words/index.ts";
+import { entries, findCurrentTest, hashSetup } from "./service-table.ts";
 
 export const listUnusedServices = (context: DiagnosisContext): ServiceName[] =>
   serviceNames.filter((name) => !entries[name].isOn(context));

@@ -1,12 +1,12 @@
 // The table of all services, and the test results that still hold for them.
 import type { ServiceName } from "../routes/services.ts";
 import type { DiagnosisContext } from "../service.ts";
-import type { TestResult } from "./test-results.ts";
 import { backup, network, updates } from "./box-services.ts";
 import { copiers, mail, mailToPrint, printRoom, scans } from "./document-services.ts";
+import { library } from "./library-service.ts";
 import { directory, guests, payment, signIn, vouchers } from "./people-services.ts";
 import type { ServiceEntry } from "./service-entry.ts";
-import { library } from "./library-service.ts";
+import type { TestResult } from "./test-results.ts";
 
 export const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
   mail,

@@ -1,7 +1,8 @@
 // Works out which tabs of the console a place shows: those of its kind, those switched on, and those in use.
-import { languages, sayAt } from "../../../words/index.ts";
-import { type OptionalTab, optionalTabs, placePresets } from "../../../domain/boxes/place-kind.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
+
+import { type OptionalTab, optionalTabs, placePresets } from "#domain/boxes/place-kind.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { languages, sayAt } from "#words/index.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { printRoom } from "./document-services.ts";
 import { directory, payment, vouchers } from "./people-services.ts";

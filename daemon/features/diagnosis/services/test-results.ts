@@ -3,8 +3,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { replaceFile } from "../../../runtime/files.ts";
-import { languages } from "../../../words/say.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { languages } from "#words/say.ts";
 import type { ServiceName } from "../routes/services.ts";
 
 const testResult = z.object({

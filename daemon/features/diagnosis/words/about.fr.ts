@@ -1,6 +1,6 @@
 // French texts for the box's version information.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { about as english } from "./about.en.ts";
 
 export const about: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // French texts for the box's messages to its administrators: on its own console, in `doctor` and on its home
 // page.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { box as english } from "./box.en.ts";
 
 export const box: Translation<typeof english> = {

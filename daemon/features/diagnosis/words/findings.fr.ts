@@ -1,5 +1,5 @@
 // French texts for the headline of the findings, and for findings about the cluster and backups.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { findings as english } from "./findings.en.ts";
 
 export const findings: Translation<typeof english> = {

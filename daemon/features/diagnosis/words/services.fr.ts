@@ -1,5 +1,5 @@
 // French texts for the cards of services and their tests.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { services as english } from "./services.en.ts";
 
 export const services: Translation<typeof english> = {

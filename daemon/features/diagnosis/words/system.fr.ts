@@ -1,6 +1,6 @@
 // French texts for the console's System section and the notes around settings.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { system as english } from "./system.en.ts";
 
 export const system: Translation<typeof english> = {

@@ -1,15 +1,7 @@
 // Commands `sources entra` and `sources google`: add a cloud as a source of people, or change its settings.
-import {
-  type Arguments,
-  command,
-  type Context,
-  type Output,
-  text,
-  texts,
-  usageError,
-} from "../../../cli/declare.ts";
-import { readFileArgument } from "../../../cli/list-files.ts";
-import { defined } from "../../../domain/defined.ts";
+import { type Arguments, type Context, command, type Output, text, texts, usageError } from "#cli/declare.ts";
+import { readFileArgument } from "#cli/list-files.ts";
+import { defined } from "#domain/defined.ts";
 import type { SourceView } from "../routes/sources.ts";
 import type { CloudOptions } from "../sources/clouds/cloud-settings.ts";
 

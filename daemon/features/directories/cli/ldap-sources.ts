@@ -1,7 +1,7 @@
 // The command `sources add`, which sets up an LDAP directory.
-import { choice, command, text, textFile, texts, usageError } from "../../../cli/declare.ts";
-import { splitWords } from "../../../cli/input.ts";
-import { defined } from "../../../domain/defined.ts";
+import { choice, command, text, textFile, texts, usageError } from "#cli/declare.ts";
+import { splitWords } from "#cli/input.ts";
+import { defined } from "#domain/defined.ts";
 import { scheduleOptions } from "./cloud-sources.ts";
 
 /** Adds a directory after a test connection. A directory that cannot be read is not saved. */

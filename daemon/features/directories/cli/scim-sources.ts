@@ -1,6 +1,6 @@
 // Command `sources scim`: adds a source that pushes by SCIM, changes its mapping, or replaces its token.
-import { command, flag, usageError } from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
+import { command, flag, usageError } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import { scimPath } from "../scim/scim-settings.ts";
 import { findSource, mappingOptions } from "./cloud-sources.ts";
 

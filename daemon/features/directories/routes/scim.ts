@@ -1,7 +1,7 @@
 // API routes for the token of a SCIM source, and for what it has received. SCIM itself is no part of the API.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done } from "#http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { params, trialPerson } from "./sources.ts";
 
@@ -13,7 +13,7 @@ export const scimRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "then-repeat",
     repeat: "runs-again",
     params,

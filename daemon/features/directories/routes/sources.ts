@@ -1,15 +1,15 @@
 // API routes that set up, test, run and monitor user sources (LDAP directories, clouds and list files).
 import { z } from "zod";
-import { namePattern, type SourceName } from "../../../domain/ids.ts";
-import { directoryPresets } from "../../../domain/people/person-fields.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { unusedSentences } from "../../../http/schemas/list-files.ts";
-import { done, queryBoolean, text, time, version } from "../../../http/schemas/shapes.ts";
+import { namePattern, type SourceName } from "#domain/ids.ts";
+import { directoryPresets } from "#domain/people/person-fields.ts";
+import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { unusedSentences } from "#http/schemas/list-files.ts";
+import { done, queryBoolean, text, time, version } from "#http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
-import { creditAs, importQuery, readingQuery } from "../../lists/routes.ts";
 
 export const params = z.object({
   source: z
@@ -267,7 +267,7 @@ export const sourceRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "when-large",
     repeat: "runs-again",
     params,
@@ -362,7 +362,7 @@ export const sourceRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.import",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "as-scheduled",
     repeat: "runs-again",
     params,
@@ -388,7 +388,7 @@ export const sourceRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.import",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "when-large",
     repeat: "runs-again",
     params,

@@ -1,5 +1,5 @@
 // Applies what a POST, a PUT or a PATCH says to the attributes of a resource (RFC 7644, section 3.5). Pure.
-import type { ScimType } from "../../../domain/people/scim.ts";
+import type { ScimType } from "#domain/people/scim.ts";
 import { ScimError } from "./scim-error.ts";
 import { type Filter, isSchemaId, type Path, parsePath, resolveName, type Step } from "./scim-filter.ts";
 import { foldCase, matches } from "./scim-matching.ts";

@@ -1,5 +1,5 @@
 // What a client reads to learn what the box offers (RFC 7644, section 4). Pure.
-import { scimTypes } from "../../../domain/people/scim.ts";
+import { scimTypes } from "#domain/people/scim.ts";
 import { type Attribute, schemaAttributes, schemaIds } from "./scim-schemas.ts";
 import { maxPageSize } from "./scim-search.ts";
 import type { Fields } from "./scim-values.ts";

@@ -1,9 +1,9 @@
 // Takes erased people out of what was pushed about others. The client still knows them, so each later push is
 // cleaned too.
-import { ErasedPeople } from "../../../books/index.ts";
-import type { Core } from "../../../core.ts";
-import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import { ErasedPeople } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { unitKinds } from "#domain/people/organisational-unit.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { deriveUserId } from "../sources/person-id.ts";
 import { ScimRecords, type ScimState } from "./scim-records.ts";
 import { type Fields, isObject } from "./scim-values.ts";
@@ -61,7 +61,7 @@ export async function eraseFromPushed(state: ScimState & Pick<Core, "box">): Pro
     const erase = createPushEraser(accounting, records);
     for await (const page of records.pages("User"))
       for await (const user of inTurns(page.filter(({ sealed }) => sealed !== undefined))) {
-        const before = records.unseal(user);
+        const before = records.decrypt(user);
         const after = erase(before);
         if (JSON.stringify(after) !== JSON.stringify(before))
           await records.save({ kind: "box", name: box }, user, after, user.version);

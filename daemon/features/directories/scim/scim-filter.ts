@@ -1,5 +1,5 @@
 // Parses SCIM's filters and attribute paths (RFC 7644, sections 3.4.2.2 and 3.5.2). Pure.
-import { parseTimestamp } from "../../../runtime/clock.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
 import { ScimError } from "./scim-error.ts";
 import { type Attribute, enterpriseExtension, findSubAttribute, isSameName } from "./scim-schemas.ts";
 

@@ -3,7 +3,7 @@ import { type Attributes, createMapper, listAccountAttributes } from "../sources
 import { type MappedField, mappedFields } from "../sources/ldap-settings.ts";
 import type { FoundPerson } from "../sources/source-person.ts";
 import { isSchemaId } from "./scim-filter.ts";
-import { fullName, scimAttributes, type ScimOptions, windowsUserName } from "./scim-settings.ts";
+import { fullName, type ScimOptions, scimAttributes, windowsUserName } from "./scim-settings.ts";
 import { type Fields, isObject, toList } from "./scim-values.ts";
 
 /**

@@ -1,5 +1,5 @@
 // Says whether a resource matches a filter, and which values a match must have. Pure.
-import { parseTimestamp } from "../../../runtime/clock.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
 import type { Comparison, Filter, Path } from "./scim-filter.ts";
 import type { Attribute } from "./scim-schemas.ts";
 import { isObject, readField } from "./scim-values.ts";

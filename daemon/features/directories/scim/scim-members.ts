@@ -1,7 +1,7 @@
 // Works out who joins and who leaves a group by a request. Adding or removing some members takes no longer in a
 // large group than in a small one.
-import { scimTypes } from "../../../domain/people/scim.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import { scimTypes } from "#domain/people/scim.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { isAboutMembers, type Operation } from "./scim-changes.ts";
 import { ScimError } from "./scim-error.ts";
 import { findRequiredValues, matches } from "./scim-matching.ts";

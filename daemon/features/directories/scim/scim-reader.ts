@@ -1,9 +1,9 @@
 // Gives a run the people that were pushed to a source. Only those who were disabled or deleted leave: somebody of
 // whom the box has no record stays.
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { LoginAssigner } from "../sources/clouds/cloud-logins.ts";
 import type { ReadEnd, ReadPage } from "../sources/ldap-reader.ts";
 import type { CheckedPerson } from "../sources/source-person.ts";
@@ -58,7 +58,7 @@ async function* readPushed(
   for await (const page of records.pages("User"))
     yield page.flatMap((user) => {
       const person =
-        user.sealed === undefined ? undefined : map(user.id, records.unseal(user), groupsOf(user.id));
+        user.sealed === undefined ? undefined : map(user.id, records.decrypt(user), groupsOf(user.id));
       return person && !person.disabled ? logins.assign(person) : asLeaver(user.id);
     });
   for await (const person of inTurns(logins.assignWaiting())) yield [person];
@@ -69,7 +69,7 @@ async function* readPushed(
 export async function loadGroups(records: ScimRecords): Promise<(user: string) => readonly string[]> {
   const names = new Map<string, string>();
   for await (const page of records.pages("Group"))
-    for (const group of page) names.set(group.id, String(records.unseal(group)["displayName"]));
+    for (const group of page) names.set(group.id, String(records.decrypt(group)["displayName"]));
   const parents = new Map<string, string[]>();
   for await (const page of records.memberships())
     for (const { id, group } of page)
@@ -93,6 +93,6 @@ export function listPushedAbout(state: ScimState, { sources = [] }: User): (read
   return sources.flatMap(({ name, id }) => {
     const records = new ScimRecords(state, name);
     const found = records.find("User", id);
-    return found ? flatten("", records.unseal(found)) : [];
+    return found ? flatten("", records.decrypt(found)) : [];
   });
 }

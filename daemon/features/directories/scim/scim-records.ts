@@ -1,18 +1,18 @@
 // Reads and writes the users, groups and memberships of one SCIM source in the replicated state.
-import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
 import {
   maxScimMembersAtOnce,
   type ScimMembership,
   type ScimResource,
   type ScimType,
-} from "../../../domain/people/scim.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+} from "#domain/people/scim.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { Fault } from "#runtime/faults.ts";
 import { ScimError } from "./scim-error.ts";
 import { foldCase, listValuesAt, type NamedValue } from "./scim-matching.ts";
 import { schemaIds } from "./scim-schemas.ts";
@@ -20,7 +20,7 @@ import type { Fields } from "./scim-values.ts";
 
 export interface ScimState {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "seal" | "unseal" | "mac">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt" | "mac">;
 }
 
 export type Member = Pick<ScimMembership, "type" | "id">;
@@ -78,8 +78,8 @@ export class ScimRecords {
     });
   }
 
-  unseal({ sealed = "" }: ScimResource): Fields {
-    const text = this.#state.secrets.unseal(sealed);
+  decrypt({ sealed = "" }: ScimResource): Fields {
+    const text = this.#state.secrets.decrypt(sealed);
     if (text === undefined)
       throw new Fault("store-unavailable", "a pushed record cannot be decrypted", { retry: "never" });
     return JSON.parse(text);
@@ -153,7 +153,7 @@ export class ScimRecords {
       name: "put-scim-resource",
       by,
       resource: { source: this.source, type, id },
-      sealed: this.#state.secrets.seal(JSON.stringify(fields)),
+      sealed: this.#state.secrets.encrypt(JSON.stringify(fields)),
       lookups: [...new Set(values.map((each) => this.#hash(type, each)))],
       version,
     });

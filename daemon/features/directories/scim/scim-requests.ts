@@ -1,5 +1,5 @@
 // Answers one SCIM request of a client that has shown its token.
-import { type ScimType, scimTypes } from "../../../domain/people/scim.ts";
+import { type ScimType, scimTypes } from "#domain/people/scim.ts";
 import { describeService, listResourceTypes, listSchemas } from "./scim-discovery.ts";
 import { ScimError } from "./scim-error.ts";
 import { isSameName } from "./scim-schemas.ts";

@@ -1,5 +1,5 @@
 // The attributes of users and groups (RFC 7643, sections 3.1 and 4). Pure.
-import type { ScimType } from "../../../domain/people/scim.ts";
+import type { ScimType } from "#domain/people/scim.ts";
 
 /** The fields have the names that `/Schemas` gives them. */
 export interface Attribute {

@@ -1,6 +1,6 @@
 // Lists the users or groups that match a filter, page by page (RFC 7644, section 3.4.2).
-import type { ScimResource, ScimType } from "../../../domain/people/scim.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import type { ScimResource, ScimType } from "#domain/people/scim.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { isAboutMembers } from "./scim-changes.ts";
 import { ScimError } from "./scim-error.ts";
 import { type Filter, parseFilter } from "./scim-filter.ts";

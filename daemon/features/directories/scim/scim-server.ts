@@ -1,14 +1,14 @@
 // Serves SCIM 2 at `/scim/v2`. The token says which source is meant, and opens nothing else.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import { readBearerToken, WrongTokens } from "../../../http/caller-authentication.ts";
-import { faultProblem } from "../../../http/error-responses.ts";
-import { limitBodyTime } from "../../../http/server.ts";
-import type { LanguageOfRequest } from "../../../http/web-app.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { linkOrigin } from "../../network/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { readBearerToken, WrongTokens } from "#http/caller-authentication.ts";
+import { faultProblem } from "#http/error-responses.ts";
+import { limitBodyTime } from "#http/server.ts";
+import type { LanguageOfRequest } from "#http/web-app.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { type Language, say } from "#words/index.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { ScimError } from "./scim-error.ts";
 import { ScimRecords } from "./scim-records.ts";

@@ -1,11 +1,11 @@
 // Makes the token of a SCIM source, and shows the administrator what the source has received.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { keyPrefix } from "../../../domain/access/api-key.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { publicOrigin } from "../../network/index.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { keyPrefix } from "#domain/access/api-key.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { publicOrigin } from "#features/network/index.ts";
 import type { SourceView } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { isPseudoAttribute, splitAttributes } from "../sources/clouds/cloud-settings.ts";
@@ -72,7 +72,7 @@ export async function samplePushed(
   const examples = new Map<string, string>();
   for await (const page of records.pages("User"))
     for (const user of page.filter(({ sealed }) => sealed !== undefined)) {
-      const [fields, groups] = [records.unseal(user), groupsOf(user.id)];
+      const [fields, groups] = [records.decrypt(user), groupsOf(user.id)];
       if (people.length < sampleSize) people.push(checkPerson(map(user.id, fields, groups)));
       for (const [attribute, [example]] of listPushedAttributes(fields, groups))
         if (example !== undefined && examples.size < maxAttributes && !examples.has(attribute))

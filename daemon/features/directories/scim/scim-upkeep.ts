@@ -1,12 +1,12 @@
 // Starts a source's run soon after a push, and deletes pushed records that serve nothing any more.
-import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { type ScimResource, scimTypes } from "../../../domain/people/scim.ts";
-import { hourMs, minuteMs } from "../../../domain/time-units.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { runEvery } from "../../../runtime/periodic-tasks.ts";
-import { forEachConcurrently } from "../../lists/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { type ScimResource, scimTypes } from "#domain/people/scim.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { forEachConcurrently } from "#features/lists/index.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
 import { deriveUserId } from "../sources/person-id.ts";
 import { hasUnappliedPushes } from "./scim-reader.ts";
 import { inBatches, ScimRecords, type ScimState } from "./scim-records.ts";

@@ -1,6 +1,6 @@
 // Builds a resource as a client reads it, with the attributes that it asked for (RFC 7644, section 3.9).
-import type { ScimResource, ScimType } from "../../../domain/people/scim.ts";
-import { dateOf } from "../../../runtime/clock.ts";
+import type { ScimResource, ScimType } from "#domain/people/scim.ts";
+import { dateOf } from "#runtime/clock.ts";
 import { isSchemaId, type Path, parsePath } from "./scim-filter.ts";
 import type { Member, ScimRecords } from "./scim-records.ts";
 import { isSameName, resourceRoots, schemaIds } from "./scim-schemas.ts";
@@ -37,7 +37,7 @@ export function buildWholeView(
   members?: readonly Member[],
 ): Fields {
   const { type, id, createdAt, changedAt } = resource;
-  const fields = records.unseal(resource);
+  const fields = records.decrypt(resource);
   return {
     schemas: [schemaIds[type], ...Object.keys(fields).filter(isSchemaId)],
     id,

@@ -1,8 +1,8 @@
 // Creates, replaces, changes and deletes the users and groups of a SCIM source.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import type { ScimResource, ScimType } from "../../../domain/people/scim.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { ScimResource, ScimType } from "#domain/people/scim.ts";
+import type { Source } from "#domain/people/user-source.ts";
 import { checkPerson } from "../sources/source-person.ts";
 import { applyOperations, type Operation, parsePatch, parseResource } from "./scim-changes.ts";
 import { createPushEraser } from "./scim-erasure.ts";
@@ -71,7 +71,7 @@ async function changeResource(
   const { records, by } = caller;
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const stored = findResource(caller, address);
-    const before = records.unseal(stored);
+    const before = records.decrypt(stored);
     const after = applyPush(caller, address.type, keep(before), operations);
     if (address.type === "User") checkLogin(caller, after);
     const { added, removed } = await planMemberChanges(records, address.id, operations);

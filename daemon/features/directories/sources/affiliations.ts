@@ -1,6 +1,6 @@
 // Display names for the affiliations (such as student or staff) that a SUPANN directory gives to people.
-import type { Source } from "../../../domain/people/user-source.ts";
-import { type Language, say } from "../../../words/index.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { type Language, say } from "#words/index.ts";
 
 export const isSupann = ({ kind, options }: Source): boolean =>
   kind === "directory" && options["preset"] === "supann";

@@ -1,21 +1,21 @@
 // Finds the rows of erased people in a list. A row that may be somebody's who has an account today is never one of
 // them, since the next run would close that account.
-import type { ErasedPeople } from "../../../books/index.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { inTurns, mapInTurns } from "../../../runtime/event-loop.ts";
-import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
-import { cellsOfField, listDamagedCells } from "../../../runtime/sheets/table.ts";
+import type { ErasedPeople } from "#books/index.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
 import {
   createPersonReader,
   hasField,
-  identifyRows,
   type IdentityChoices,
   type ImportedList,
+  identifyRows,
   loadTransliteration,
   namesPeople,
   toNameLogin,
-} from "../../lists/index.ts";
+} from "#features/lists/index.ts";
+import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import { cellsOfField, listDamagedCells } from "#runtime/sheets/table.ts";
 import type { RowIdDeps } from "./list-row-ids.ts";
 
 /** Returns the numbers of the rows. `at` is when the list was written. */

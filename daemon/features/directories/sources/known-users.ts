@@ -1,10 +1,10 @@
 // Loads the users that a source gave before, and computes the hash by which a run sees who has changed.
 import { createHash } from "node:crypto";
-import type { Accounting } from "../../../accounting.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { FoundPerson } from "./source-person.ts";
 import { SourceUnits } from "./source-units.ts";
 import type { KnownPerson } from "./sync-plan.ts";

@@ -1,7 +1,7 @@
 // Collects the further names by which the people of an LDAP directory sign in or write. Pure.
 import type { Entry } from "ldapts";
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { cloudSourcesFrom } from "../../../state/feature-levels.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { cloudSourcesFrom } from "#state/feature-levels.ts";
 import { ldapValuesOf } from "./ldap-entry-mapping.ts";
 import { type DirectoryOptions, mappedAttributesOf } from "./ldap-settings.ts";
 import { type CheckedPerson, maxAliases, type PersonProblem } from "./source-person.ts";

@@ -13,8 +13,8 @@ import {
   PasswordPolicyError,
   ResultCodeError,
 } from "ldapts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { loadSiteAuthorities } from "../../../runtime/outgoing/site-authorities.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { loadSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
 import { isKeyOf } from "./client-certificate.ts";
 import { listServers, type ServerOptions } from "./ldap-servers.ts";
 import { type DirectoryOptions, mappedAttributesOf, presetValues } from "./ldap-settings.ts";
@@ -25,9 +25,9 @@ import {
   isServerFailure,
   isSourceProblem,
   type SourceProblem,
+  toConnectProblem,
   toSourceProblem,
   toUserBindProblem,
-  toConnectProblem,
 } from "./source-problem.ts";
 
 /** What is needed to connect to one server of a directory. */

@@ -1,4 +1,6 @@
 // Reads what Windows calls the domains of an Active Directory.
+
+import { type Client, PresenceFilter, ResultCodeError } from "ldapts";
 import { ldapValuesOf } from "./ldap-entry-mapping.ts";
 import { splitDn } from "./ldap-names.ts";
 import type { ServerFacts } from "./ldap-position.ts";
@@ -6,7 +8,6 @@ import { searchAll } from "./ldap-search.ts";
 import { type DirectoryOptions, mappedAttributesOf } from "./ldap-settings.ts";
 import type { CheckedPerson } from "./source-person.ts";
 import { isServerFailure, toSourceProblem } from "./source-problem.ts";
-import { type Client, PresenceFilter, ResultCodeError } from "ldapts";
 
 /** Returns the NetBIOS name and the DNS name of the domain that holds an entry, as far as they are known. */
 export type DomainLookup = (dn: string) => readonly string[];

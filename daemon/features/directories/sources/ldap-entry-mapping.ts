@@ -1,9 +1,9 @@
 // Extracts a user's fields from an LDAP entry. Pure.
 import type { Entry } from "ldapts";
-import { defined } from "../../../domain/defined.ts";
-import { textFields } from "../../../domain/people/person-fields.ts";
-import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import { qualifyAccount } from "../../../domain/people/windows-name.ts";
+import { defined } from "#domain/defined.ts";
+import { textFields } from "#domain/people/person-fields.ts";
+import type { SyncedFields } from "#domain/people/user-source.ts";
+import { qualifyAccount } from "#domain/people/windows-name.ts";
 import { parseExpiry } from "./ldap-expiry.ts";
 import { splitDn } from "./ldap-names.ts";
 import {

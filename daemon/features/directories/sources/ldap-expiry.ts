@@ -1,6 +1,6 @@
 // Reads the end of an account in the forms that LDAP directories have for it. Pure.
-import { dayMs } from "../../../domain/time-units.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
 
 /** The time from 1601 to 1970 in ticks of 100 ns. Active Directory counts time in such ticks since 1601. */
 const ticksTo1970 = 116_444_736_000_000_000n;

@@ -1,10 +1,10 @@
 // Reads users from an LDAP directory page by page: all of them, only the changed ones, or a sample for
 // testing a mapping.
 import { AndFilter, type Client, type Entry, type Filter } from "ldapts";
-import { isDirectoryLogin } from "../../../domain/people/login.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import type { UnusedParts } from "../../../runtime/sheets/unused.ts";
+import { isDirectoryLogin } from "#domain/people/login.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { withAliases } from "./ldap-aliases.ts";
 import { connectToDirectory, peopleFilter } from "./ldap-connection.ts";
 import { type DomainLookup, readDomains } from "./ldap-domains.ts";

@@ -9,7 +9,7 @@ import {
   mapFields,
   personFields,
   textFields,
-} from "../../../domain/people/person-fields.ts";
+} from "#domain/people/person-fields.ts";
 
 const text = (maxLength: number) => z.string().trim().max(maxLength);
 /**
@@ -77,7 +77,7 @@ export const directoryOptions = z.strictObject({
   /** The CA certificate (PEM) for verifying the server. Defaults to the public and the site's authorities. */
   authority: z.string().max(64_000).exactOptional(),
   fingerprint,
-  /** The certificate (PEM) that the box shows to the server. Its key is sealed in the source's record. */
+  /** The certificate (PEM) that the box shows to the server. Its key is encrypted in the source's record. */
   clientCertificate: z.string().min(1).max(16_000).exactOptional(),
   /**
    * The bind account, as a distinguished name or `reader@school.example`. If absent, the directory is read

@@ -1,11 +1,11 @@
 // Takes erased people out of the list files that a box keeps, so that the files neither name them nor bring
 // them back.
 import { Readable } from "node:stream";
-import type { ErasedPeople } from "../../../books/index.ts";
-import type { Core } from "../../../core.ts";
-import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
-import { readListSheet } from "../../lists/index.ts";
+import type { ErasedPeople } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import { readListSheet } from "#features/lists/index.ts";
+import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
 import { findErasedRows } from "./erased-rows.ts";
 import type { ListFiles } from "./list-files.ts";
 import { type ListOptions, listOptions } from "./list-options.ts";

@@ -4,13 +4,13 @@ import { hash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readdir, readFile, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
-import type { LoginKeeper } from "../../../domain/people/erasure.ts";
-import { ignoreMissing, makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
-import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
+import { defined } from "#domain/defined.ts";
+import type { LoginKeeper } from "#domain/people/erasure.ts";
+import type { WaitingSender } from "#features/lists/index.ts";
+import { ignoreMissing, makeDirectory, replaceFile } from "#runtime/files.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import type { SourceProblem } from "./source-problem.ts";
-import type { WaitingSender } from "../../lists/index.ts";
-import { defined } from "../../../domain/defined.ts";
 
 /** Only a missing file or folder counts as empty: an erasure must not skip one that cannot be read. */
 function noneIfMissing(error: NodeJS.ErrnoException): never[] {
@@ -29,7 +29,7 @@ export interface ListFile {
 export class ListFiles implements LoginKeeper {
   readonly #folder: string;
   /** Runs one access at a time, so that a reader never pairs one upload with the sender of another. */
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -37,7 +37,7 @@ export class ListFiles implements LoginKeeper {
 
   /** Replaces a file. Its sender is on disk first, so that no crash leaves an upload without one. */
   save(file: string, bytes: Uint8Array, sender: WaitingSender): Promise<void> {
-    return this.#inTurn(() => this.#write(file, bytes, sender));
+    return this.#enqueue(() => this.#write(file, bytes, sender));
   }
 
   /**
@@ -45,7 +45,7 @@ export class ListFiles implements LoginKeeper {
    * which tells whom the logins in it stand for.
    */
   rewrite(file: string, { marker, sender }: ListFile, bytes: Uint8Array): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if ((await this.markerOf(file)) !== marker) return;
       const path = join(this.#folder, file);
       const { atime, mtime } = await stat(path);
@@ -70,7 +70,7 @@ export class ListFiles implements LoginKeeper {
 
   /** Reads a file together with its sender. */
   read(file: string): Promise<ListFile | SourceProblem> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const path = join(this.#folder, file);
       const marker = await this.markerOf(file);
       if (marker === undefined) return { problem: "file-missing", detail: path };
@@ -85,7 +85,7 @@ export class ListFiles implements LoginKeeper {
 
   /** Empties the name of each erased sender. The record stays, or the list would be trusted like the box. */
   forgetLogins(isErased: (login: string, at: number) => boolean): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const entries = await readdir(this.#sendersOf(""), { recursive: true, withFileTypes: true }).catch(
         noneIfMissing,
       );

@@ -1,8 +1,8 @@
 // The settings of a file from which users are synchronised regularly: the file's name in the box's folder for
 // user lists, and how it is read. Pure.
 import { z } from "zod";
-import { creditOrigins } from "../../../domain/money/credit-origin.ts";
-import { importFields, readingQuery, syncedFields } from "../../lists/routes.ts";
+import { creditOrigins } from "#domain/money/credit-origin.ts";
+import { importFields, readingQuery, syncedFields } from "#features/lists/routes.ts";
 
 const { same: _same, ...readingOptions } = readingQuery;
 

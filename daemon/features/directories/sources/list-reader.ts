@@ -1,24 +1,24 @@
 // Reads users from a list file, with the same column mapping as a one-time import.
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { fieldsOfKind, textFields } from "../../../domain/people/person-fields.ts";
-import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.ts";
-import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { cellsOfField, listDamagedCells, withoutFields } from "../../../runtime/sheets/table.ts";
-import { findUnused } from "../../../runtime/sheets/unused.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { fieldsOfKind, textFields } from "#domain/people/person-fields.ts";
+import type { SyncedFields } from "#domain/people/user-source.ts";
 import {
   hasField,
   type ImportedList,
   type ImportField,
   type ListChoices,
   namesPeople,
-  readListSheet,
   type RefusedRow,
-  validateRowShape,
+  readListSheet,
   tellsWho,
-} from "../../lists/index.ts";
+  validateRowShape,
+} from "#features/lists/index.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { parseAmountCell, parseYesNoCell } from "#runtime/sheets/cells.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
+import { cellsOfField, listDamagedCells, withoutFields } from "#runtime/sheets/table.ts";
+import { findUnused } from "#runtime/sheets/unused.ts";
 import type { KnownUsers } from "./known-users.ts";
 import type { ReadEnd, ReadPage } from "./ldap-reader.ts";
 import type { ListOptions, RowAnswers } from "./list-options.ts";

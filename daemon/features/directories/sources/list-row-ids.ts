@@ -1,24 +1,24 @@
 // Gives each row of a synchronised list its login and the id by which later runs know the person.
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { cellsOfField } from "../../../runtime/sheets/table.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import type { SyncedFields } from "#domain/people/user-source.ts";
 import {
   createPersonReader,
   hasField,
   hasLeft,
-  identifyRows,
   type IdentityChoices,
   type ImportedList,
+  identifyRows,
   type RefusedRow,
-} from "../../lists/index.ts";
+} from "#features/lists/index.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
+import { cellsOfField } from "#runtime/sheets/table.ts";
 import type { KnownUsers } from "./known-users.ts";
 
 export interface RowIdDeps extends Pick<Core, "clock" | "zone"> {

@@ -1,10 +1,10 @@
 // Computes how much credit a synchronised list of users would give them, to decide whether that needs
 // approval.
 import { Readable } from "node:stream";
-import type { SourceName } from "../../../domain/ids.ts";
-import type { ActSize } from "../../../http/approvals/request-size.ts";
-import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
-import { measureGifts } from "../../lists/index.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { measureGifts } from "#features/lists/index.ts";
+import type { ActSize } from "#http/approvals/request-size.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import type { ListUploadQuery } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { type ListOptions, listOptions } from "./list-options.ts";

@@ -1,6 +1,6 @@
 // Handles the permanent ids of directory entries, and derives user ids from them. Pure.
 import { createHash } from "node:crypto";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import { type DirectoryOptions, mappedAttributesOf } from "./ldap-settings.ts";
 
 /** The attributes that hold a user's permanent id in this directory. */

@@ -1,8 +1,8 @@
 // Tells the cluster that a long synchronisation is still going on. One that falls silent counts as interrupted.
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import type { SourceRun } from "../../../domain/people/user-source.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { minuteMs } from "#domain/time-units.ts";
 
 interface HeartbeatParts extends Pick<Core, "clock" | "log"> {
   readonly accounting: Pick<Accounting, "execute">;

@@ -1,10 +1,10 @@
 // Opens a source of users for reading, page by page.
 import { Readable } from "node:stream";
-import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { recallSender } from "#features/lists/index.ts";
 import { openPushed } from "../scim/scim-reader.ts";
-import { recallSender } from "../../lists/index.ts";
 import { cloudOptions } from "./clouds/cloud-settings.ts";
 import type { KnownUsers } from "./known-users.ts";
 import { withAliasesFor } from "./ldap-aliases.ts";
@@ -13,7 +13,7 @@ import { directoryOptions } from "./ldap-settings.ts";
 import type { ListFiles } from "./list-files.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
-import { unsealSource } from "./source-secrets.ts";
+import { decryptSource } from "./source-secrets.ts";
 import type { SyncWriteDeps } from "./sync-writes.ts";
 
 export interface OpeningDeps extends SyncWriteDeps, Pick<Core, "http" | "currency"> {
@@ -36,7 +36,7 @@ export async function openSource(
 ): Promise<OpenSource | SourceProblem> {
   const { accounting, clock } = deps;
   const { name, kind, options } = source;
-  const { password, clientKey } = unsealSource(deps, source);
+  const { password, clientKey } = decryptSource(deps, source);
   if (kind === "scim") return openPushed(deps, source, known);
   if (kind === "cloud") {
     const parts = { ...deps, source: name, known, since };

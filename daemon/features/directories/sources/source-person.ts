@@ -1,15 +1,16 @@
 // Validates the users read from a source, field by field. An unusable field is dropped and reported, but the
 // user is still imported. Pure.
-import { fitOwnGroups } from "../../../domain/people/group-nesting.ts";
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { personFields, textFields } from "../../../domain/people/person-fields.ts";
-import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import { isPin, unwrapCode } from "../../../runtime/sheets/cells.ts";
-import { findDamage } from "../../../runtime/sheets/damage.ts";
-import { truncateCell } from "../../../runtime/sheets/table.ts";
-import { windowsNamesFrom } from "../../../state/feature-levels.ts";
-import type { RowProblem } from "../../lists/index.ts";
+
+import type { Money } from "#domain/money/money.ts";
+import { fitOwnGroups } from "#domain/people/group-nesting.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { personFields, textFields } from "#domain/people/person-fields.ts";
+import type { SyncedFields } from "#domain/people/user-source.ts";
+import type { RowProblem } from "#features/lists/index.ts";
+import { isPin, unwrapCode } from "#runtime/sheets/cells.ts";
+import { findDamage } from "#runtime/sheets/damage.ts";
+import { truncateCell } from "#runtime/sheets/table.ts";
+import { windowsNamesFrom } from "#state/feature-levels.ts";
 
 /** A user as read from a source, before validation. */
 export interface FoundPerson {

@@ -1,11 +1,12 @@
 // The problems that a directory or list source can have, classified by what an administrator must do to fix
 // them.
-import { cloudProblems } from "../../../runtime/clouds/cloud-problem.ts";
+
 import {
-  classifyConnectionError,
   type ConnectionProblem,
+  classifyConnectionError,
   formatConnectionFailure,
-} from "../../../domain/boxes/connection-failure.ts";
+} from "#domain/boxes/connection-failure.ts";
+import { cloudProblems } from "#runtime/clouds/cloud-problem.ts";
 
 /** Connection problems, which occur before the directory has said anything about a user. */
 const connectionProblems = [

@@ -1,6 +1,7 @@
-// Opens the sealed secrets of a source.
-import type { Source } from "../../../domain/people/user-source.ts";
-import { openSecret, type SecretReader } from "../../../access/record-secrets.ts";
+// Opens the encrypted secrets of a source.
+
+import { openSecret, type SecretReader } from "#access/record-secrets.ts";
+import type { Source } from "#domain/people/user-source.ts";
 
 interface SourceSecrets {
   readonly password: string | undefined;
@@ -8,7 +9,7 @@ interface SourceSecrets {
   readonly clientKey?: string | undefined;
 }
 
-export const unsealSource = (reader: SecretReader, { name, secret, sealedKey }: Source): SourceSecrets => ({
+export const decryptSource = (reader: SecretReader, { name, secret, sealedKey }: Source): SourceSecrets => ({
   password: openSecret(reader, { kind: "source", name }, secret),
   clientKey: openSecret(reader, { kind: "source", name }, sealedKey),
 });

@@ -1,10 +1,10 @@
 // Closes the groups, departments and activities that a directory or list file no longer puts any user in.
 // Reopens them when they have members again. Their history is kept.
-import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { everyActivity } from "../../../domain/people/organisational-unit.ts";
-import type { PersonSource, User } from "../../../domain/people/user.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { everyActivity } from "#domain/people/organisational-unit.ts";
+import type { PersonSource, User } from "#domain/people/user.ts";
 
 const kinds = ["group", "department", "activity"] as const;
 

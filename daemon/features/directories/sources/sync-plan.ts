@@ -1,10 +1,10 @@
 // Compares the users now in a directory or list file with those imported from it before. Finds who is new,
 // changed or gone, and whether suspiciously many have left. Pure.
 
-import type { UserId } from "../../../domain/ids.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import type { SourceRun } from "../../../domain/people/user-source.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
 /** A user whom an earlier synchronisation imported from this directory or list. */

@@ -1,23 +1,19 @@
 // Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
 // written in small batches, so that printing and web requests are not held up.
-import type { ErasedPeople } from "../../../books/index.ts";
-import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { ErasedPeople } from "#books/index.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
 import {
   listsEverybody,
   type RunCounts,
   readsChanges,
   type Source,
   type SourceRun,
-} from "../../../domain/people/user-source.ts";
-import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
-import { runEvery } from "../../../runtime/periodic-tasks.ts";
-import type { UnusedParts } from "../../../runtime/sheets/unused.ts";
-import { closeUser } from "../../people/index.ts";
+} from "#domain/people/user-source.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   creditTermsOf,
   forEachConcurrently,
@@ -25,16 +21,20 @@ import {
   rememberSender,
   rowProblemOf,
   type TermsChange,
-} from "../../lists/index.ts";
+} from "#features/lists/index.ts";
+import { closeUser } from "#features/people/index.ts";
+import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
+import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { hasUnappliedPushes } from "../scim/scim-reader.ts";
 import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
 import type { DirectorySample } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
-import { listOptions, type RowAnswers } from "./list-options.ts";
 import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
+import { listOptions, type RowAnswers } from "./list-options.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
 import { keepRunAlive } from "./run-heartbeat.ts";
 import {

@@ -1,7 +1,7 @@
 // Decides when a source of users is due for synchronisation. Pure.
-import { findLastOccurrence } from "../../../domain/limits/opening-hours.ts";
-import { hourMs, minuteMs } from "../../../domain/time-units.ts";
-import type { SourceRun } from "../../../domain/people/user-source.ts";
+import { findLastOccurrence } from "#domain/limits/opening-hours.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
 import type { SyncSchedule } from "./ldap-settings.ts";
 
 /** The delay before retrying a run that failed or never finished. */

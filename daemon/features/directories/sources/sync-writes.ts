@@ -1,14 +1,12 @@
 // Writes what a synchronisation has read: users with their cards, codes and opening balances, and the titles
 // of departments and groups.
-import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { CommandId, SourceName, UserId } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { bookCredit, type CreditTerms } from "../../credit/index.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, SourceName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { bookCredit, type CreditTerms } from "#features/credit/index.ts";
 import {
   type BookedCredit,
   canBook,
@@ -16,18 +14,20 @@ import {
   lacksRight,
   type RowProblem,
   rowProblemOf,
-} from "../../lists/index.ts";
-import type { Command } from "../../../state/commands.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { FoundPerson, PersonProblem } from "./source-person.ts";
+} from "#features/lists/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Command } from "#state/commands.ts";
+import { type Language, say } from "#words/index.ts";
 import { affiliationTitle } from "./affiliations.ts";
 import { deriveUserId } from "./person-id.ts";
+import type { FoundPerson, PersonProblem } from "./source-person.ts";
 import type { ChangedPerson } from "./sync-plan.ts";
 import { listWithheld } from "./withheld-values.ts";
 
 export interface SyncWriteDeps extends Pick<BookedCredit, "findBooking"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "seal" | "unseal" | "mac">;
+  readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "encrypt" | "decrypt" | "mac">;
   readonly pins: Pick<ImportedPins, "add">;
   /**
    * The site's language. It is used for texts on account statements, and for the titles of groups that a

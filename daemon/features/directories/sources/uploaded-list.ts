@@ -1,15 +1,15 @@
 // Stores an uploaded list of users as the file of a user source, and starts synchronising from it.
 
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { choiceToStore } from "../../lists/index.ts";
-import type { DirectoriesContext } from "../service.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { choiceToStore } from "#features/lists/index.ts";
+import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import type { ListUploadQuery } from "../routes/sources.ts";
+import type { DirectoriesContext } from "../service.ts";
 import { checkListOptions } from "../source-setup.ts";
 import { type ListOptions, listOptions, maxListColumns } from "./list-options.ts";
-import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
 
 /** Returns the choices of an upload that stay with the source. What the upload does not say stays as it is. */
 export const toReadingOptions = ({

@@ -1,8 +1,8 @@
 // Names the aliases and cards that a source gives a person, but that the person did not get.
-import type { Accounting } from "../../../accounting.ts";
-import type { SourceName } from "../../../domain/ids.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
 
 interface Lookups {

@@ -1,6 +1,6 @@
 // French texts for Microsoft Entra ID and Google Workspace as sources of people.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { clouds as english } from "./clouds.en.ts";
 
 export const clouds: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for sources that push people by SCIM.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { scim as english } from "./scim.en.ts";
 
 export const scim: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for the directories and lists that users are imported from.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { sources as english } from "./sources.en.ts";
 
 export const sources: Translation<typeof english> = {

@@ -1,8 +1,8 @@
 // Routes for claiming a new box: the first person to enter its setup code becomes its administrator.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { login, longText, newPassword, text } from "../../../http/schemas/shapes.ts";
-import { sessionView } from "../../sign-in/routes.ts";
+import { sessionView } from "#features/sign-in/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { login, longText, newPassword, text } from "#http/schemas/shapes.ts";
 
 const code = z.string().min(1).max(64);
 

@@ -1,9 +1,9 @@
 // API routes for API keys. Each key gives one program access within its scopes.
 import { z } from "zod";
-import { keyScopes } from "../../../domain/access/api-key.ts";
-import { namePattern } from "../../../domain/ids.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, time } from "../../../http/schemas/shapes.ts";
+import { keyScopes } from "#domain/access/api-key.ts";
+import { namePattern } from "#domain/ids.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, time } from "#http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern);
 const scopes = z.array(z.enum(keyScopes)).min(1).max(keyScopes.length);
@@ -42,7 +42,7 @@ export const apiKeyRoutes = defineRoutes("settings", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "then-repeat",
     repeat: "runs-again",
     body: z.strictObject({ name, scopes, endsAt: time.min(0).exactOptional() }),
@@ -55,7 +55,7 @@ export const apiKeyRoutes = defineRoutes("settings", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     params: z.object({ key: name }),

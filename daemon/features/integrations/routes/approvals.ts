@@ -1,9 +1,9 @@
 // API routes for large operations that need a second administrator's approval, and for the limits above which
 // they need it.
 import { z } from "zod";
-import { largeActs } from "../../../domain/access/approval.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { amount, moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
+import { largeActs } from "#domain/access/approval.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { amount, byName, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const rule = z.object({ amount: moneyOut, people: z.int() });
 
@@ -49,7 +49,7 @@ export const approvalRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({ amount, people: z.int().min(0).max(1_000_000) }),

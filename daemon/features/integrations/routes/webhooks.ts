@@ -1,8 +1,8 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
-import { webhookTopics } from "../../../domain/reports/webhook.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, time } from "../../../http/schemas/shapes.ts";
+import { webhookTopics } from "#domain/reports/webhook.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, time } from "#http/schemas/shapes.ts";
 
 const params = z.object({ hook: z.uuid() });
 const status = z

@@ -1,30 +1,25 @@
 // Delivers ledger events to webhooks. Each receiver gets them in order, so a failed delivery holds back later
 // ones.
 import { hash } from "node:crypto";
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { RowId } from "../../../domain/ids.ts";
-import type { Row } from "../../../domain/money/ledger.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import {
-  type Delivery,
-  type Webhook,
-  type WebhookFailure,
-  webhookLeaseMs,
-} from "../../../domain/reports/webhook.ts";
-import { webhookPauseMs } from "../../../domain/reports/webhook-retries.ts";
+import { openSecret, type SecretReader } from "#access/record-secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { RowId } from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { type Delivery, type Webhook, type WebhookFailure, webhookLeaseMs } from "#domain/reports/webhook.ts";
+import { webhookPauseMs } from "#domain/reports/webhook-retries.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { encryptCredentials } from "./encrypted-address.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 import type { PostWebhook, WebhookAnswer } from "./signed-request.ts";
-import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { sealCredentials } from "./sealed-address.ts";
-import { openSecret, type SecretReader } from "../../../access/record-secrets.ts";
 
 export interface DeliveryParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly books: { rowsAfter(seq: number): Iterable<Row> };
-  readonly secrets: Pick<Secrets, "seal" | "unseal">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt">;
   readonly postWebhook: PostWebhook;
 }
 
@@ -86,9 +81,9 @@ export class WebhookDeliveries {
   }
 
   /** Encrypts the password that an earlier version kept in a webhook's address. */
-  async #sealAddress({ id, url }: Webhook): Promise<void> {
+  async #encryptAddress({ id, url }: Webhook): Promise<void> {
     const { accounting, box } = this.#parts;
-    const address = sealCredentials(this.#parts, url);
+    const address = encryptCredentials(this.#parts, url);
     if (address.sealedUrl !== undefined)
       await accounting.execute({
         name: "report-webhook",
@@ -101,7 +96,7 @@ export class WebhookDeliveries {
 
   async #deliver(hook: Webhook): Promise<void> {
     const { clock, postWebhook, books } = this.#parts;
-    await this.#sealAddress(hook);
+    await this.#encryptAddress(hook);
     const { url, secret } = openReceiver(this.#parts, hook);
     if (secret === "") return; // lost in a takeover; the webhook that is added for its address gets the events
     let upTo = hook.upTo;

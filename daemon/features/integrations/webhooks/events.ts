@@ -1,16 +1,10 @@
 // Converts ledger rows to webhook events.
-import { defined } from "../../../domain/defined.ts";
-import { userAccount } from "../../../domain/ids.ts";
-import {
-  isMoneyRow,
-  type JobRow,
-  type MoneyRow,
-  movementOfRow,
-  type Row,
-} from "../../../domain/money/ledger.ts";
-import { isBudgetAccount } from "../../../domain/limits/purse.ts";
-import type { WebhookTopic } from "../../../domain/reports/webhook.ts";
-import { dateOf } from "../../../runtime/clock.ts";
+import { defined } from "#domain/defined.ts";
+import { userAccount } from "#domain/ids.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import { isMoneyRow, type JobRow, type MoneyRow, movementOfRow, type Row } from "#domain/money/ledger.ts";
+import type { WebhookTopic } from "#domain/reports/webhook.ts";
+import { dateOf } from "#runtime/clock.ts";
 
 export interface WebhookEvent {
   readonly topic: WebhookTopic;

@@ -1,8 +1,8 @@
 // Events that an administrator sends by hand: a test, or an earlier delivery once more.
-import type { Core } from "../../../core.ts";
-import { notFound, type Refusal } from "../../../domain/refusal.ts";
-import type { Webhook } from "../../../domain/reports/webhook.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
+import type { Core } from "#core.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import type { Webhook } from "#domain/reports/webhook.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import { webhookEventId } from "./deliveries.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 

@@ -1,16 +1,17 @@
 // Creates webhooks, and sends them an event on request.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Webhook } from "../../../domain/reports/webhook.ts";
-import type { Call } from "../../../http/handler.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
+
+import { isSecretElsewhere } from "#access/record-secrets.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Webhook } from "#domain/reports/webhook.ts";
+import type { Call } from "#http/handler.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { webhookRoutes } from "../routes/webhooks.ts";
 import type { IntegrationsContext } from "../service.ts";
 import { isDeliveryAccepted, openReceiver } from "./deliveries.ts";
+import { encryptCredentials } from "./encrypted-address.ts";
 import { buildTestEvent, rebuildEvent } from "./manual-events.ts";
 import { newWebhookSecret } from "./signed-request.ts";
-import { sealCredentials } from "./sealed-address.ts";
-import { isSecretElsewhere } from "../../../access/record-secrets.ts";
 
 const secretBytes = 32;
 
@@ -29,7 +30,7 @@ export async function createWebhook(
   const problem = context.refusesReceiver(request.url);
   if (problem !== undefined) return badInput("address", problem);
   const secret = newWebhookSecret(random.bytes(secretBytes));
-  const address = sealCredentials(context, request.url);
+  const address = encryptCredentials(context, request.url);
   const mute = accounting
     .query({ name: "webhooks" })
     .find(
@@ -40,7 +41,7 @@ export async function createWebhook(
     id: uuidv7(clock.now(), random),
     ...request,
     ...address,
-    secret: secrets.seal(secret),
+    secret: secrets.encrypt(secret),
     upTo: mute?.upTo ?? books.rowCount,
   };
   const created = await accounting.execute({ name: "set-webhook", by, hook });

@@ -1,11 +1,11 @@
 // Sends signed webhook requests following the Standard Webhooks specification: HMAC-SHA256 over id, timestamp
 // and body.
 import { createHmac } from "node:crypto";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
-import { findBlockPage } from "../../../runtime/outgoing/block-page.ts";
-import { ConnectionError } from "../../../domain/boxes/connection-failure.ts";
+import { ConnectionError } from "#domain/boxes/connection-failure.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import { findBlockPage } from "#runtime/outgoing/block-page.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
 
 export interface SignedEvent {
   readonly id: string;

@@ -1,6 +1,6 @@
 // French texts for the API documentation that the console shows.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { api as english } from "./api.en.ts";
 
 export const api: Translation<typeof english> = {

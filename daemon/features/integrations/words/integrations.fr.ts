@@ -1,7 +1,7 @@
 // French texts for API keys, webhooks, custom job fields, approvals by a second administrator, and the new
 // school year.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { integrations as english } from "./integrations.en.ts";
 
 export const integrations: Translation<typeof english> = {

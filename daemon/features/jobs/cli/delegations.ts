@@ -1,5 +1,5 @@
 // Commands `delegation`, which let one user release another user's held jobs.
-import { command, type Context, type Lines, noun, text } from "../../../cli/declare.ts";
+import { type Context, command, type Lines, noun, text } from "#cli/declare.ts";
 import type { DelegationsView } from "../routes/delegations.ts";
 
 export const delegationCommands = noun("delegation", [

@@ -1,6 +1,6 @@
 // Command `plain-printing`: shows who prints without TLS, and closes or opens plain IPP.
-import { command, type Context, noun, type Output } from "../../../cli/declare.ts";
-import { formatDate } from "../../../words/format.ts";
+import { type Context, command, noun, type Output } from "#cli/declare.ts";
+import { formatDate } from "#words/format.ts";
 
 export const plainPrintingCommand = noun("plain-printing", [
   command("list", { run: showPlainPrinting }),

@@ -1,7 +1,7 @@
 // Command `job-field`: extra fields that people fill in for a job.
-import { type Answer, command, type Context, flag, type Lines, noun, text } from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
-import { defined } from "../../../domain/defined.ts";
+import { type Answer, type Context, command, flag, type Lines, noun, text } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { defined } from "#domain/defined.ts";
 
 export const jobFieldCommand = noun("job-field", [
   command("set <name>", {

@@ -1,26 +1,26 @@
 // Commands `job`: waiting, printing and ended jobs.
-import { readAllPages } from "../../../cli/all-pages.ts";
+import { readAllPages } from "#cli/all-pages.ts";
 import {
-  amount,
   type Answer,
-  choice,
+  amount,
   type Column,
-  command,
   type Context,
+  choice,
+  command,
   type Fields,
   type Lines,
   noun,
-  onlyIfSet,
   type Output,
+  onlyIfSet,
   reasonOption,
   text,
-} from "../../../cli/declare.ts";
-import { printerAndDayOptions } from "../../../cli/filter-options.ts";
-import { flag } from "../../../cli/options.ts";
-import { parsePurse } from "../../../cli/purses.ts";
-import { jobEnds } from "../../../domain/money/ledger.ts";
-import { purseLabel } from "../../../words/purses.ts";
-import { restSentences } from "../../../words/rest.ts";
+} from "#cli/declare.ts";
+import { printerAndDayOptions } from "#cli/filter-options.ts";
+import { flag } from "#cli/options.ts";
+import { parsePurse } from "#cli/purses.ts";
+import { jobEnds } from "#domain/money/ledger.ts";
+import { purseLabel } from "#words/money/purses.ts";
+import { restSentences } from "#words/printing/rest.ts";
 import type { JobView } from "../routes/jobs.ts";
 import { jobLabel } from "./labels.ts";
 import {

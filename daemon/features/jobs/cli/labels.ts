@@ -1,7 +1,7 @@
 // Describes the state of a job in words, for the command line.
 
-import { unreachableBoxText } from "../../../words/away.ts";
-import { fill, isKey, type Language, say } from "../../../words/say.ts";
+import { unreachableBoxText } from "#words/away.ts";
+import { fill, isKey, type Language, say } from "#words/say.ts";
 import type { JobView } from "../routes/jobs.ts";
 
 /** Says a job's state in words: how it ended, why it is held, or that it prints. */

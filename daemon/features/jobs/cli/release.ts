@@ -1,10 +1,11 @@
 // Releases a job from the command line, and waits for its end.
-import { type Arguments, type Context, flag, type Output, text } from "../../../cli/declare.ts";
-import { BoxUnreachable, ProblemAnswer } from "../../../cli/client.ts";
-import { parsePurse } from "../../../cli/purses.ts";
-import type { Language } from "../../../words/index.ts";
-import { purseLabel } from "../../../words/purses.ts";
-import { reviewSentence } from "../../../words/reasons.ts";
+
+import { BoxUnreachable, ProblemAnswer } from "#cli/client.ts";
+import { type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
+import { parsePurse } from "#cli/purses.ts";
+import type { Language } from "#words/index.ts";
+import { purseLabel } from "#words/money/purses.ts";
+import { reviewSentence } from "#words/reasons.ts";
 import type { JobView } from "../routes/jobs.ts";
 
 /** The box polls the printer about once a second, so polling faster would show nothing new. */

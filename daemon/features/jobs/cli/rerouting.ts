@@ -1,5 +1,5 @@
 // Command `job reroute`, which sends the jobs of a stopped printer to a working one.
-import { command, type Context, type Output } from "../../../cli/declare.ts";
+import { type Context, command, type Output } from "#cli/declare.ts";
 
 export const rerouteVerb = command("reroute <printer> <to>", {
   run: (context, { printer, to }) => reroute(context, printer, to),

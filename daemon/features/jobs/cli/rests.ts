@@ -1,7 +1,8 @@
 // Command `job continue`, which prints the rest of a stopped job.
-import { command, type Context, type Fields, flag, numeric } from "../../../cli/declare.ts";
-import { ProblemAnswer } from "../../../cli/client.ts";
-import { restSentences } from "../../../words/rest.ts";
+
+import { ProblemAnswer } from "#cli/client.ts";
+import { type Context, command, type Fields, flag, numeric } from "#cli/declare.ts";
+import { restSentences } from "#words/printing/rest.ts";
 import type { JobView } from "../routes/jobs.ts";
 import { release, releaseOptions, rethrowAsUnknownOutcome } from "./release.ts";
 

@@ -1,5 +1,5 @@
 // Commands `sender`: the names that claims have taught, and the addresses that earlier releases marked as shared.
-import { command, type Context, noun, type Output } from "../../../cli/declare.ts";
+import { type Context, command, noun, type Output } from "#cli/declare.ts";
 
 export const senderCommands = noun("sender", [
   command("names <login>", {

@@ -1,7 +1,7 @@
 // An HTTP client for cloud storage that turns network errors into refusals for the user.
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { HttpClient, HttpRequest, HttpStream } from "../../../runtime/outgoing/http-client.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { HttpClient, HttpRequest, HttpStream } from "#runtime/outgoing/http-client.ts";
 
 export interface CloudClientParts {
   readonly http: HttpClient;

@@ -1,18 +1,18 @@
 // Manages the site's cloud storage services: signing users in, listing and reading their files, and revoking
 // access.
-import type { Accounting } from "../../../accounting.ts";
-import { type CloudAccess, type CloudKind, cloudKinds } from "../../../domain/jobs/cloud.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type CloudAccess, type CloudKind, cloudKinds } from "#domain/jobs/scans/cloud.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { type CloudClientParts, createCloudClient } from "./cloud-client.ts";
 import { createNextcloudStorage } from "./nextcloud.ts";
 import type { CloudCredentials, CloudDocument, CloudFile, CloudStorage } from "./storage.ts";
 
 export interface CloudsParts extends CloudClientParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "seal" | "unseal">;
+  readonly secrets: Pick<Secrets, "encrypt" | "decrypt">;
   /** Returns the URL of the site's cloud of this kind, or undefined if none is configured. */
   readonly addressOf: (kind: CloudKind) => string | undefined;
 }
@@ -60,13 +60,13 @@ export class Clouds {
     const signIn = await this.#storages[kind].begin(address);
     if (isRefusal(signIn)) return signIn;
     const ticket: PendingSignIn = { user, kind, address, state: signIn.state };
-    return { page: signIn.page, ticket: this.#parts.secrets.seal(JSON.stringify(ticket)) };
+    return { page: signIn.page, ticket: this.#parts.secrets.encrypt(JSON.stringify(ticket)) };
   }
 
   /** Polls a sign-in and returns true once the user has granted access and it has been stored. */
   async finish(user: UserId, ticket: string, by: Actor): Promise<boolean | Refusal> {
     const { accounting, secrets } = this.#parts;
-    const text = secrets.unseal(ticket);
+    const text = secrets.decrypt(ticket);
     const signIn = text === undefined ? undefined : (JSON.parse(text) as PendingSignIn);
     if (signIn?.user !== user || signIn.address !== this.#addressOf(signIn.kind))
       return refuse("sign-in-over");
@@ -74,7 +74,7 @@ export class Clouds {
     const credentials = await this.#storages[kind].finish(address, state);
     if (credentials === undefined) return false;
     if (isRefusal(credentials)) return credentials;
-    const access = { ...credentials, kind, secret: secrets.seal(credentials.secret) };
+    const access = { ...credentials, kind, secret: secrets.encrypt(credentials.secret) };
     const outcome = await accounting.execute({ name: "set-cloud-access", by, user, access });
     return isRefusal(outcome) ? outcome : true;
   }
@@ -111,7 +111,7 @@ export class Clouds {
     action: (storage: CloudStorage, access: CloudCredentials) => Promise<T>,
   ): Promise<T | Refusal> {
     const access = this.of(user).find((each) => each.kind === kind)?.access;
-    const secret = access && this.#parts.secrets.unseal(access.secret);
+    const secret = access && this.#parts.secrets.decrypt(access.secret);
     return access && secret !== undefined
       ? action(this.#storages[kind], { ...access, secret })
       : refuse("cloud-access-ended");

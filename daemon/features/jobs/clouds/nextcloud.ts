@@ -1,11 +1,11 @@
 // The Nextcloud adapter. Users sign in with Login Flow v2, which yields an app password for this box; files
 // are read over WebDAV (RFC 4918).
 import { z } from "zod";
-import { defined } from "../../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { parseLimitedJson } from "../../../runtime/json-limits.ts";
-import { type HttpRequest, type HttpStream, readText } from "../../../runtime/outgoing/http-client.ts";
-import { elementsNamed, readXml } from "../../../runtime/xml.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { parseLimitedJson } from "#runtime/formats/json-limits.ts";
+import { elementsNamed, readXml } from "#runtime/formats/xml.ts";
+import { type HttpRequest, type HttpStream, readText } from "#runtime/outgoing/http-client.ts";
 import type { CloudClient } from "./cloud-client.ts";
 import type { CloudCredentials, CloudFile, CloudStorage } from "./storage.ts";
 

@@ -1,7 +1,7 @@
 // The interface of a cloud storage adapter: how a user grants the box access, and how the box reads their
 // files.
-import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
+import type { CloudAccess, CloudKind } from "#domain/jobs/scans/cloud.ts";
+import type { Refusal } from "#domain/refusal.ts";
 
 /** A user's credentials for a cloud, with `secret` decrypted. */
 export type CloudCredentials = Pick<CloudAccess, "address" | "login" | "account" | "secret">;

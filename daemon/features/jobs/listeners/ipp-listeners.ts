@@ -1,27 +1,27 @@
 // Starts the listeners that receive print jobs: IPP, IPPS, and optionally LPD and a raw port.
 import { join } from "node:path";
-import type { Listen } from "../../../../config/index.ts";
-import type { Core } from "../../../core.ts";
-import type { LoginKeeper } from "../../../domain/people/erasure.ts";
-import { defined } from "../../../domain/defined.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { listIppLanguages } from "../../../ipp/server/language.ts";
-import { openNotify } from "../../../ipp/server/notify/notify.ts";
-import { openSubscriptionStorage } from "../../../ipp/server/notify/subscription-file.ts";
-import { createIppServer, type IppServerOptions } from "../../../ipp/server/server.ts";
-import type { ListenAddresses } from "../../../settings/listen-addresses.ts";
-import type { Printing } from "../../../printing/start.ts";
-import { type Addresses, portOf } from "../../../runtime/addresses.ts";
-import type { ProxyWatch } from "../../../runtime/proxy-watch.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import type { Shutdown } from "../../../runtime/shutdown.ts";
-import type { Tls } from "../../../runtime/tls.ts";
-import { findUuidBox } from "../../network/index.ts";
-import { type SignIn, withoutProtectedRoles } from "../../sign-in/index.ts";
+import type { Listen } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { withRolesOpenedBy } from "#domain/access/credential-trust.ts";
+import { defined } from "#domain/defined.ts";
+import type { LoginKeeper } from "#domain/people/erasure.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { findUuidBox } from "#features/network/index.ts";
+import { type SignIn, withoutProtectedRoles } from "#features/sign-in/index.ts";
+import { listIppLanguages } from "#ipp/server/language.ts";
+import { openNotify } from "#ipp/server/notify/notify.ts";
+import { openSubscriptionStorage } from "#ipp/server/notify/subscription-file.ts";
+import { createIppServer, type IppServerOptions } from "#ipp/server/server.ts";
+import type { Printing } from "#printing/start.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { type Addresses, portOf } from "#runtime/network/addresses.ts";
+import type { ProxyWatch } from "#runtime/network/proxy-watch.ts";
+import type { Tls } from "#runtime/network/tls.ts";
+import type { Shutdown } from "#runtime/shutdown.ts";
+import type { ListenAddresses } from "#settings/listen-addresses.ts";
 import { createPrintService, type PrintServiceParts } from "./ipp-print-adapter.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
 import { createLegacyJobs } from "./lpd-raw-intake.ts";
-import { withRolesOpenedBy } from "../../../domain/access/credential-trust.ts";
 
 interface JobListenerParts
   extends Pick<

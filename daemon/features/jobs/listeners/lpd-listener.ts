@@ -1,15 +1,15 @@
 // Optional listeners for clients without IPP: LPD (RFC 1179), and a raw TCP port that accepts a document and
 // sends no reply.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
-import type { Listen } from "../../../../config/index.ts";
-import type { Core } from "../../../core.ts";
-import { networkAllows } from "../../../domain/access/place-networks.ts";
-import { handleLpdConnection } from "../../../lpd/conversation.ts";
-import { ClientGone, LpdConnection } from "../../../lpd/wire.ts";
-import { peerAddressOf } from "../../../runtime/client-address.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { ConnectionLimiter } from "../../../runtime/connection-limiter.ts";
-import type { PaceLimits } from "../../../runtime/sender-pace.ts";
+import type { Listen } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { networkAllows } from "#domain/access/place-networks.ts";
+import { handleLpdConnection } from "#lpd/conversation.ts";
+import { ClientGone, LpdConnection } from "#lpd/wire.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { peerAddressOf } from "#runtime/network/client-address.ts";
+import { ConnectionLimiter } from "#runtime/network/connection-limiter.ts";
+import type { PaceLimits } from "#runtime/network/sender-pace.ts";
 import type { LegacyJobs } from "./lpd-raw-intake.ts";
 
 export interface LegacyListenerLimits extends PaceLimits {

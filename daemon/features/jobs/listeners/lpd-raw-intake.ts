@@ -2,26 +2,26 @@
 // known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
 // names the owner in a separate control file. A document that arrives before its control file therefore waits
 // in an encrypted temporary file.
-import type { Core } from "../../../core.ts";
-import { unknownAddress } from "../../../domain/access/network-address.ts";
-import type { ClientNetwork } from "../../../domain/access/place-networks.ts";
-import { type DocumentFormat, maxTicketCopies } from "../../../domain/jobs/document.ts";
-import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
-import type { JobId } from "../../../domain/ids.ts";
-import type { JobSource } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { identifySender } from "../../../printing/jobs/job-sender.ts";
-import type { PrintService } from "../../../ipp/server/print-service-interface.ts";
-import { getQueueOffer } from "../../../ipp/server/queue-capabilities.ts";
-import { stripControlCharacters } from "../../../ipp/server/request-validation.ts";
-import { formatQueueState } from "../../../lpd/codec.ts";
-import type { LpdService } from "../../../lpd/conversation.ts";
-import type { LpdDocument } from "../../../lpd/received-job.ts";
-import { Scratch } from "../../../printing/documents/convert/encrypted-temp-file.ts";
-import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
-import { isFault } from "../../../runtime/faults.ts";
+import type { Core } from "#core.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import type { ClientNetwork } from "#domain/access/place-networks.ts";
+import type { JobId } from "#domain/ids.ts";
+import { type DocumentFormat, maxTicketCopies } from "#domain/jobs/document.ts";
+import { formatAsOriginal } from "#domain/jobs/driver-passthrough.ts";
+import type { JobSource } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { defaultTicket } from "#domain/printers/queue-defaults.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { PrintService } from "#ipp/server/print-service-interface.ts";
+import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
+import { stripControlCharacters } from "#ipp/server/request-validation.ts";
+import { formatQueueState } from "#lpd/codec.ts";
+import type { LpdService } from "#lpd/conversation.ts";
+import type { LpdDocument } from "#lpd/received-job.ts";
+import { Scratch } from "#printing/documents/convert/encrypted-temp-file.ts";
+import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
+import { isFault } from "#runtime/faults.ts";
 
 export interface LegacyJobsParts extends Pick<Core, "random" | "log"> {
   readonly service: Pick<PrintService, "query" | "computers" | "reads" | "submit" | "notifyRefusal" | "list">;

@@ -1,10 +1,10 @@
 // Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by
 // SMTP.
 import { resolve } from "node:dns/promises";
-import type { StartupCore } from "../../../core.ts";
-import { type SmtpListenerParts, startSmtpListener } from "../../../runtime/mail/received/smtp-listener.ts";
-import type { Tls } from "../../../runtime/tls.ts";
-import { createScannerGateway } from "../../scans/index.ts";
+import type { StartupCore } from "#core.ts";
+import { createScannerGateway } from "#features/scans/index.ts";
+import { type SmtpListenerParts, startSmtpListener } from "#runtime/mail/received/smtp-listener.ts";
+import type { Tls } from "#runtime/network/tls.ts";
 import { fetchMailToPrint, printMail } from "../mail-print.ts";
 import type { JobsContext } from "../service.ts";
 

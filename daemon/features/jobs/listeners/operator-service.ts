@@ -1,13 +1,13 @@
 // Implements the IPP operations that administrators use on a queue, its printers and its jobs.
-import type { Core } from "../../../core.ts";
-import { isPool } from "../../../domain/printers/pool.ts";
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { OperatorService } from "../../../ipp/server/print-service-interface.ts";
-import type { Delivery } from "../../../printing/jobs/delivery.ts";
-import type { Pools } from "../../../printing/jobs/pool-release.ts";
-import type { Releases, RunningRelease } from "../../../printing/jobs/release.ts";
-import type { Progress } from "../../../printing/printers/drivers/driver-interface.ts";
-import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
+import type { Core } from "#core.ts";
+import { isPool } from "#domain/printers/pool.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { OperatorService } from "#ipp/server/print-service-interface.ts";
+import type { Delivery } from "#printing/jobs/delivery.ts";
+import type { Pools } from "#printing/jobs/pool-release.ts";
+import type { Releases, RunningRelease } from "#printing/jobs/release.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
+import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
 
 export interface OperatorServiceParts extends Pick<Core, "accounting" | "log"> {
   readonly forget: OperatorService["forget"];

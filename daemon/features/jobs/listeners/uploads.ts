@@ -1,16 +1,16 @@
 // Accepts uploaded documents: detects their format, then submits them like any print client's.
 
-import { defined } from "../../../domain/defined.ts";
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
-import type { Job, JobSource, Sender } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
-import type { Intake } from "../../../printing/jobs/intake.ts";
-import { identifySender } from "../../../printing/jobs/job-sender.ts";
-import type { Accounting } from "../../../accounting.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import type { Job, JobSource, Sender } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { defaultTicket } from "#domain/printers/queue-defaults.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import type { Intake } from "#printing/jobs/intake.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
 
 export interface UploadParts {
   readonly reads: readonly DocumentFormat[];

@@ -1,20 +1,16 @@
 // Judges whether one job that waits for a stopped printer may be printed at another, without changing anything.
-import { type PrinterName, type QueueName, type RowId, rowId } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/jobs/job.ts";
-import { previousPartOf } from "../../../domain/jobs/job-parts.ts";
-import {
-  findChangedTerms,
-  findJobObstacle,
-  type ReroutingObstacle,
-} from "../../../domain/jobs/job-rerouting.ts";
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import type { Quote } from "../../../domain/jobs/price.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { listOmittedOptions } from "../../../domain/jobs/ticket-adaptation.ts";
-import { mayAutoPrint } from "../../../printing/jobs/auto-print-policy.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
-import { listCurrentAlerts } from "../../printers/index.ts";
+import { type PrinterName, type QueueName, type RowId, rowId } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { previousPartOf } from "#domain/jobs/job-parts.ts";
+import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "#domain/jobs/job-rerouting.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { listCurrentAlerts } from "#features/printers/index.ts";
+import { mayAutoPrint } from "#printing/jobs/auto-print-policy.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { chooseQueue } from "../job-changes.ts";
 import { isToBeDeleted } from "../job-stop.ts";
 import { locateAtSettler } from "../job-view.ts";

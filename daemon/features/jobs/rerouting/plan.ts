@@ -1,15 +1,16 @@
 // Proposes a working printer for the jobs that wait for a stopped one, and says which of them could go there.
-import { defined } from "../../../domain/defined.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import { isPrinterStalled } from "../../../domain/printers/pool.ts";
-import type { Printer } from "../../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { mayChangePrinter } from "../../../domain/access/role-permissions.ts";
-import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { refusalSentence } from "../../../words/refusal-sentence.ts";
-import { listCurrentAlerts } from "../../printers/index.ts";
+
+import { mayChangePrinter } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { isPrinterStalled } from "#domain/printers/pool.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { listCurrentAlerts } from "#features/printers/index.ts";
+import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { type Language, say } from "#words/index.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { buildCommonJobFields } from "../job-view.ts";
 import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";

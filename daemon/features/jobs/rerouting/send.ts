@@ -1,14 +1,15 @@
 // Takes jobs back from a stopped printer, and releases each of them anew at a working one.
-import type { CommandId, JobId, PrinterName } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/jobs/job.ts";
-import { findPart, firstPartOf } from "../../../domain/jobs/job-parts.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { trustedProgramNames } from "../../../domain/access/role-permissions.ts";
-import { encodeRuleEffect } from "../../../domain/limits/rule-effect.ts";
-import type { ActRequest } from "../../../http/bulk-actions.ts";
-import { isObserver } from "../../../http/change-settings.ts";
-import { findLivePart } from "../../../printing/jobs/live-part.ts";
-import { mapInTurns } from "../../../runtime/event-loop.ts";
+
+import { trustedProgramNames } from "#domain/access/role-permissions.ts";
+import type { CommandId, JobId, PrinterName } from "#domain/ids.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { findPart, firstPartOf } from "#domain/jobs/job-parts.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { ActRequest } from "#http/bulk-actions.ts";
+import { isObserver } from "#http/change-settings.ts";
+import { findLivePart } from "#printing/jobs/live-part.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
 import type { ReroutedJobView, ReroutingResultView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";
 import { type Consent, isAllowed, type Judgement, judgeJob, type Route, readBoxStops } from "./judgement.ts";

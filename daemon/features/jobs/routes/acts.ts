@@ -1,16 +1,9 @@
 // API routes for bulk actions on jobs and users. Each item succeeds or fails on its own, and the response
 // lists the failures.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
-import {
-  jobId,
-  printerName,
-  queueName,
-  text,
-  typedLogin,
-  undoSeconds,
-} from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { jobId, printerName, queueName, text, typedLogin, undoSeconds } from "#http/schemas/shapes.ts";
 
 const jobAct = z.discriminatedUnion("act", [
   z.strictObject({
@@ -34,7 +27,7 @@ export const actRoutes = defineRoutes("jobs", {
     },
     who: "operator",
     permission: "jobs.release",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({ jobs: z.array(jobId).min(1).max(maxActTargets), what: jobAct }),

@@ -1,9 +1,9 @@
 // API routes for delegations, which let one user release another user's held jobs until a given day.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
+import { done, time, typedLogin } from "#http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
-import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const delegationView = z.object({
   login: z.string(),

@@ -1,7 +1,7 @@
 // API route that tells who still prints without TLS.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 
 const plainPrinting = z
   .object({

@@ -1,9 +1,9 @@
 // API routes for custom fields on jobs, such as an order number.
 import { z } from "zod";
-import { namePattern } from "../../../domain/ids.ts";
-import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "../../../domain/jobs/job-field.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { text } from "../../../http/schemas/shapes.ts";
+import { namePattern } from "#domain/ids.ts";
+import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "#domain/jobs/job-field.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { text } from "#http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);
 const value = z.string().trim().max(maxFieldValueLength);

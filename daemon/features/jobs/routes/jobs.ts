@@ -1,19 +1,23 @@
 // API routes with which operators list and manage live and ended jobs.
 import { z } from "zod";
-import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
-import { copierServices } from "../../../domain/printers/copier.ts";
-import { jobEnds } from "../../../domain/money/ledger.ts";
-import { maxEffectLength } from "../../../domain/limits/rule-effect.ts";
-import { savingCauses, savingFilters } from "../../../domain/reports/saving.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { offeredUse, offerView } from "../../../http/schemas/offered-pages.ts";
+import { senderSteps } from "#domain/jobs/sender-steps.ts";
+import { maxEffectLength } from "#domain/limits/rule-effect.ts";
+import { jobEnds } from "#domain/money/ledger.ts";
+import { copierServices } from "#domain/printers/copier.ts";
+import { savingCauses, savingFilters } from "#domain/reports/saving.ts";
+import { jobMoney, movedCharge } from "#features/credit/routes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { colorEstimated } from "#http/schemas/color-estimated.ts";
+import { listQuery, pageView } from "#http/schemas/lists.ts";
+import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
 import {
+  byName,
   done,
   jobRef,
   maxTextLength,
   moneyOut,
   printerName,
+  purse,
   queryBoolean,
   queueName,
   stoppedView,
@@ -21,14 +25,10 @@ import {
   time,
   typedLogin,
   undoSeconds,
-  purse,
-  byName,
-} from "../../../http/schemas/shapes.ts";
-import { jobMoney, movedCharge } from "../../credit/routes.ts";
+} from "#http/schemas/shapes.ts";
 import { jobFieldValues } from "./job-fields.ts";
-import { senderSteps } from "../../../domain/jobs/sender-steps.ts";
 
-export type { SavingFilter } from "../../../domain/reports/saving.ts";
+export type { SavingFilter } from "#domain/reports/saving.ts";
 
 export const jobView = z
   .object({
@@ -267,7 +267,7 @@ export const jobRoutes = defineRoutes("jobs", {
     },
     who: "operator",
     permission: "money.refund",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "runs-again",
     params,
@@ -293,7 +293,7 @@ export const jobRoutes = defineRoutes("jobs", {
     },
     who: "operator",
     permission: "money.refund",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "never",
     repeat: "runs-again",
     params,
@@ -324,7 +324,7 @@ export const jobRoutes = defineRoutes("jobs", {
     },
     who: "operator",
     permission: "jobs.release",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,

@@ -1,8 +1,8 @@
 // API routes for a user's cloud storage: granting access on the cloud's own page, browsing folders and
 // printing a file.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, queueName, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, queueName, time } from "#http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
 
 const params = z.object({ cloud: z.enum(["nextcloud"]) });

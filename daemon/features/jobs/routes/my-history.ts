@@ -1,10 +1,10 @@
 // API routes for a user's own history: ended jobs, account statement and usage totals.
 import { z } from "zod";
-import type { RowId } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { priceBreakdownFields, priceLine } from "../../../http/schemas/price-line.ts";
-import { count, jobId, moneyOut, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
-import { statementRow } from "../../credit/routes.ts";
+import type { RowId } from "#domain/ids.ts";
+import { statementRow } from "#features/credit/routes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { priceBreakdownFields, priceLine } from "#http/schemas/price-line.ts";
+import { count, jobId, moneyOut, queryBoolean, text, time } from "#http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";
 
 /**

@@ -1,32 +1,32 @@
 // API routes for a user's own jobs: held jobs with their options, printers and prices, and uploads.
 import { z } from "zod";
-import { layouts } from "../../../domain/jobs/document.ts";
-import { finishings } from "../../../domain/jobs/finishings.ts";
-import { holdPeriods } from "../../../domain/jobs/hold-until.ts";
-import type { ChosenPaper } from "../../../domain/jobs/paper-size.ts";
-import { wayNames } from "../../../domain/jobs/release-step.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { offerView } from "../../../http/schemas/offered-pages.ts";
-import { priceLine } from "../../../http/schemas/price-line.ts";
+import { layouts } from "#domain/jobs/document.ts";
+import { holdPeriods } from "#domain/jobs/hold-until.ts";
+import { finishings } from "#domain/jobs/options/finishings.ts";
+import type { ChosenPaper } from "#domain/jobs/paper/paper-size.ts";
+import { wayNames } from "#domain/jobs/release-step.ts";
+import { optionChoice, optionValues } from "#features/printers/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
+import { offerView } from "#http/schemas/offered-pages.ts";
+import { priceLine } from "#http/schemas/price-line.ts";
 import {
   done,
   jobRef,
   jobSecret,
   moneyOut,
   printerName,
+  purse,
+  purseStanding,
   queryBoolean,
   queueName,
   stoppedView,
   text,
   time,
   undoSeconds,
-  purse,
-  purseStanding,
-} from "../../../http/schemas/shapes.ts";
-import { optionChoice, optionValues } from "../../printers/routes.ts";
+} from "#http/schemas/shapes.ts";
 import { jobField, jobFieldValues } from "./job-fields.ts";
 import { jobPlace, jobView, shownEffect } from "./jobs.ts";
-import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const layout = z.enum(layouts);
 const finishing = z.enum(finishings);
@@ -301,7 +301,7 @@ export const myJobRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,

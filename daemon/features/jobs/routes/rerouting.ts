@@ -1,8 +1,8 @@
 // API routes that send the jobs of a stopped printer to a working one.
 import { z } from "zod";
-import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { jobId, moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { colorEstimated } from "#http/schemas/color-estimated.ts";
+import { jobId, moneyOut, printerName, time } from "#http/schemas/shapes.ts";
 
 /** Limits one request, because its caller waits while the jobs are released one by one. */
 export const maxReroutedJobs = 50;
@@ -59,7 +59,7 @@ export const reroutingRoutes = defineRoutes("jobs", {
     },
     who: "operator",
     permission: "jobs.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params,

@@ -1,8 +1,8 @@
 // API routes that get the rest of a stopped job ready. It is then released like any held job.
 import { z } from "zod";
-import { maxDocumentPages, maxTicketCopies } from "../../../domain/jobs/document.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { jobRef, printerName } from "../../../http/schemas/shapes.ts";
+import { maxDocumentPages, maxTicketCopies } from "#domain/jobs/document.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { jobRef, printerName } from "#http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";
 
 const params = z.object({ job: jobRef });

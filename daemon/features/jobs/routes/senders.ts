@@ -1,7 +1,7 @@
 // API routes for the names that claims have taught, and the addresses that earlier releases marked as shared.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, time, typedLogin } from "#http/schemas/shapes.ts";
 
 const taughtNamesView = z
   .object({

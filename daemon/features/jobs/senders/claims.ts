@@ -1,15 +1,15 @@
 // Decides which jobs without an owner a person may claim, and what a claim teaches.
-import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { isAtSites, listSitesOfBox } from "../../../domain/boxes/cut-plan.ts";
-import { type Job, maySenderBe, type Sender } from "../../../domain/jobs/job.ts";
-import { appendStep } from "../../../domain/jobs/sender-steps.ts";
-import { resemblesPerson } from "../../../domain/jobs/taught-name.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { namesComputer } from "../../../domain/people/windows-name.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { readName, workingDayMs } from "../../../printing/jobs/job-sender.ts";
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { isAtSites, listSitesOfBox } from "#domain/boxes/cut-plan.ts";
+import { type Job, maySenderBe, type Sender } from "#domain/jobs/job.ts";
+import { appendStep } from "#domain/jobs/sender-steps.ts";
+import { resemblesPerson } from "#domain/jobs/taught-name.ts";
+import type { User } from "#domain/people/user.ts";
+import { namesComputer } from "#domain/people/windows-name.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { readName, workingDayMs } from "#printing/jobs/job-sender.ts";
 import { findLiveJob, type JobRef, unknownJob } from "../job-refs.ts";
 import type { JobsService } from "../service.ts";
 

@@ -1,6 +1,6 @@
 // Taught names and the steps that found a sender, as the API shows them.
-import { type SenderStep, senderSteps } from "../../../domain/jobs/sender-steps.ts";
-import type { User } from "../../../domain/people/user.ts";
+import { type SenderStep, senderSteps } from "#domain/jobs/sender-steps.ts";
+import type { User } from "#domain/people/user.ts";
 import type { JobView } from "../routes/jobs.ts";
 import type { TaughtNamesView } from "../routes/senders.ts";
 import type { JobsContext } from "../service.ts";

@@ -1,6 +1,6 @@
 // French texts for bulk actions, giving jobs to another user, and conflicts between two people's edits.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { acts as english } from "./acts.en.ts";
 
 export const acts: Translation<typeof english> = {

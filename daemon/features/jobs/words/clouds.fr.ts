@@ -1,6 +1,6 @@
 // French texts for printing files from the site's cloud storage.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { clouds as english } from "./clouds.en.ts";
 
 export const clouds: Translation<typeof english> = {

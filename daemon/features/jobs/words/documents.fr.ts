@@ -1,7 +1,7 @@
 // French texts for the reasons why a document cannot be printed, each with its effect on paper and money and
 // a remedy.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { documents as english } from "./documents.en.ts";
 
 export const documents: Translation<typeof english> = {

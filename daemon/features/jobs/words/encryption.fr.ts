@@ -1,6 +1,6 @@
 // French texts about printing without encryption.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { encryption as english } from "./encryption.en.ts";
 
 export const encryption: Translation<typeof english> = {

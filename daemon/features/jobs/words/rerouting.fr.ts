@@ -1,5 +1,5 @@
 // French texts for sending a stopped printer's jobs to another printer.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { rerouting as english } from "./rerouting.en.ts";
 
 export const rerouting: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for finishing a stopped print at another printer.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { rests as english } from "./rests.en.ts";
 
 export const rests: Translation<typeof english> = {

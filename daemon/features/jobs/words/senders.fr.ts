@@ -1,5 +1,5 @@
 // French texts about who sent a job: its steps, claims and taught names.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { senders as english } from "./senders.en.ts";
 
 export const senders: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for the portal's list of documents to print.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { toPrint as english } from "./to-print.en.ts";
 
 export const toPrint: Translation<typeof english> = {

@@ -1,27 +1,18 @@
 // `quoin lease set`, `list`, `show` and `remove`.
-import {
-  amount,
-  choice,
-  type Column,
-  command,
-  type Context,
-  flag,
-  type Lines,
-  text,
-} from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
-import { a3Rules, clickKinds, leasePeriods, type PoolMember } from "../../../domain/printers/lease.ts";
-import { readClicks } from "../../../words/clicks.ts";
-import { formatCents } from "../../../words/costs.ts";
-import { readPercent } from "../../../words/format.ts";
+import { amount, type Column, type Context, choice, command, flag, type Lines, text } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
+import { a3Rules, clickKinds, leasePeriods, type PoolMember } from "#domain/printers/lease.ts";
+import { readPercent } from "#words/format.ts";
+import { readClicks } from "#words/money/clicks.ts";
+import { formatCents } from "#words/money/costs.ts";
 import {
   describeAccount,
-  tabulateAccount,
   describeCost,
   describeForecast,
   describeOverbilled,
   listTerms,
-} from "../../../words/leases.ts";
+  tabulateAccount,
+} from "#words/money/leases.ts";
 import type { LeaseView } from "../routes.ts";
 import { blackPrice, colorPrice, day, figure } from "./options.ts";
 

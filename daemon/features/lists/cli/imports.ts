@@ -1,19 +1,19 @@
 // Command `import`: imports users from a spreadsheet file, lists recent imports, or undoes one.
 import {
+  type Context,
   choice,
   command,
-  type Context,
   dryRunOption,
   type Fields,
   type Output,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
-import { spans } from "../../../domain/calendar.ts";
-import { mentionUnaskedActivities } from "../../people/cli.ts";
-import { creditProducts } from "../import-fields.ts";
-import { accountUnits } from "../shared-accounts.ts";
+} from "#cli/declare.ts";
+import { formatSkippedInput, readFileArgument } from "#cli/list-files.ts";
+import { spans } from "#domain/calendar.ts";
+import { mentionUnaskedActivities } from "#features/people/cli.ts";
+import { accountUnits } from "../accounts/shared-accounts.ts";
+import { creditProducts } from "../reading/import-fields.ts";
 import { formatReading, readingOptions, sendList, writeModelList } from "./list-reading.ts";
 import { formatListedCredit, listedCreditOptions } from "./listed-credit.ts";
 import { importWithSlips, slipOptions } from "./slips.ts";

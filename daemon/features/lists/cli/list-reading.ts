@@ -1,23 +1,23 @@
 // The options and the output that say how a list of people is read, for `import` and `school-year`.
 import { writeFile } from "node:fs/promises";
-import { ProblemAnswer } from "../../../cli/client.ts";
+import { ProblemAnswer } from "#cli/client.ts";
 import {
-  choice,
   type Column,
   type Context,
+  choice,
   type Lines,
   numeric,
   type Output,
   type Say,
   text,
-  usageError,
   UsageError,
-} from "../../../cli/declare.ts";
-import { dateOrders } from "../../../runtime/sheets/cells.ts";
-import { importFields, loginOrigins } from "../import-fields.ts";
+  usageError,
+} from "#cli/declare.ts";
+import { dateOrders } from "#runtime/sheets/cells.ts";
+import { sayAt } from "#words/index.ts";
+import { importFields, loginOrigins } from "../reading/import-fields.ts";
 import type { ImportPreview } from "../routes/imports.ts";
 import type { ReadingView } from "../routes/list-reading.ts";
-import { sayAt } from "../../../words/index.ts";
 
 export const readingOptions = {
   columns: text("cli.option.columns"),

@@ -1,6 +1,6 @@
 // Prints what became of the money in an imported list.
-import { type Context, type Lines, text } from "../../../cli/declare.ts";
-import { creditOptions } from "../../credit/cli.ts";
+import { type Context, type Lines, text } from "#cli/declare.ts";
+import { creditOptions } from "#features/credit/cli.ts";
 import type { CreditView } from "../routes/listed-credit.ts";
 
 export const listedCreditOptions = {

@@ -1,8 +1,8 @@
 // Command `school-year`: starts a school year from one list of users, updating classes, people who leave,
 // credit and page quotas.
-import { amount, command, dryRunOption, text, upload } from "../../../cli/declare.ts";
-import { formatSkippedInput } from "../../../cli/list-files.ts";
-import { parseUntil } from "../../../cli/until.ts";
+import { amount, command, dryRunOption, text, upload } from "#cli/declare.ts";
+import { formatSkippedInput } from "#cli/list-files.ts";
+import { parseUntil } from "#cli/until.ts";
 import { formatReading, readingOptions, sendList } from "./list-reading.ts";
 import { formatListedCredit, listedCreditOptions } from "./listed-credit.ts";
 import { importWithSlips, slipOptions } from "./slips.ts";

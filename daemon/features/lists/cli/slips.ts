@@ -1,6 +1,6 @@
 // The options by which a command that imports a list then gives its people slips or links.
-import { type Arguments, type Context, flag, type Output, text, usageError } from "../../../cli/declare.ts";
-import { openSlipDelivery } from "../../people/cli.ts";
+import { type Arguments, type Context, flag, type Output, text, usageError } from "#cli/declare.ts";
+import { openSlipDelivery } from "#features/people/cli.ts";
 
 export const slipOptions = {
   slips: text("cli.option.import-slips"),

@@ -1,22 +1,22 @@
 // API routes that preview, apply and undo imports of users and shared accounts, and preview price lists.
 import { z } from "zod";
-import { spans } from "../../../domain/calendar.ts";
-import { creditOrigins } from "../../../domain/money/credit-origin.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { spans } from "#domain/calendar.ts";
+import { creditOrigins } from "#domain/money/credit-origin.ts";
+import { lastDay } from "#features/credit/routes.ts";
+import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "#features/printers/routes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 import {
   columnChoice,
   listColumns,
   needsApproval,
   refusedRow,
   unusedFields,
-} from "../../../http/schemas/list-files.ts";
-import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
-import { lastDay } from "../../credit/routes.ts";
-import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "../../printers/routes.ts";
-import { creditProducts, importFields } from "../import-fields.ts";
+} from "#http/schemas/list-files.ts";
+import { moneyOut, time, typedLogin } from "#http/schemas/shapes.ts";
+import { accountFields, accountUnits } from "../accounts/shared-accounts.ts";
+import { creditProducts, importFields } from "../reading/import-fields.ts";
 import { readingAnswer, readingQuery } from "./list-reading.ts";
 import { creditAnswer, creditSums } from "./listed-credit.ts";
-import { accountFields, accountUnits } from "../shared-accounts.ts";
 
 const field = z.enum(importFields);
 export type ImportFieldName = z.output<typeof field>;
@@ -218,7 +218,7 @@ export const importRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     query: importQuery,
@@ -262,7 +262,7 @@ export const importRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     query: accountsQuery,
@@ -330,7 +330,7 @@ export const importRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "when-large",
     repeat: "runs-again",
     params: z.object({ import: z.uuid() }),

@@ -1,11 +1,11 @@
 // The parts of requests and answers that say how a list of people is read, for an import and a new school year.
 import { z } from "zod";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import { note } from "../../../http/route.ts";
-import { groupName } from "../../../http/schemas/shapes.ts";
-import { dateOrders } from "../../../runtime/sheets/cells.ts";
-import { exportLayouts } from "../export-layouts.ts";
-import { loginOrigins } from "../import-fields.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { note } from "#http/route.ts";
+import { groupName } from "#http/schemas/shapes.ts";
+import { dateOrders } from "#runtime/sheets/cells.ts";
+import { exportLayouts } from "../reading/export-layouts.ts";
+import { loginOrigins } from "../reading/import-fields.ts";
 
 const parseAnswers = (text: string): ReadonlyMap<number, string> =>
   new Map(

@@ -1,7 +1,7 @@
 // The parts of an import's answer that say what became of the money in the list.
 import { z } from "zod";
-import { note } from "../../../http/route.ts";
-import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { note } from "#http/route.ts";
+import { moneyOut, time } from "#http/schemas/shapes.ts";
 
 export const creditSums = z
   .object({

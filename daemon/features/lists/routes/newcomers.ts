@@ -1,7 +1,7 @@
 // API routes that give a person who is added by hand what a list would have given them.
 import { z } from "zod";
-import { defineRoutes, note } from "../../../http/route.ts";
-import { typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note } from "#http/route.ts";
+import { typedLogin } from "#http/schemas/shapes.ts";
 
 const typedName = z.string().trim().max(200).default("");
 

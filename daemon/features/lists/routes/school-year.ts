@@ -1,9 +1,9 @@
 // API routes that start a school year in one operation: new classes, leavers, credit and a page quota.
 import { z } from "zod";
-import { spans } from "../../../domain/calendar.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
-import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
+import { spans } from "#domain/calendar.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import { groupName, moneyOut } from "#http/schemas/shapes.ts";
 import { importPreview, importQuery, listedLogins } from "./imports.ts";
 import { readingAnswer } from "./list-reading.ts";
 import { creditAnswer } from "./listed-credit.ts";
@@ -111,7 +111,7 @@ export const schoolYearRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     query,

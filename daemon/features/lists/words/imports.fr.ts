@@ -1,6 +1,6 @@
 // French texts for importing lists of users from a file or from pasted text.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { imports as english } from "./imports.en.ts";
 
 export const imports: Translation<typeof english> = {

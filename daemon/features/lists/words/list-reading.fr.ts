@@ -1,6 +1,6 @@
 // French texts for reading any list of people: its columns, made logins, namesakes and ends.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { listReading as english } from "./list-reading.en.ts";
 
 export const listReading: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for the money in an imported list.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { listedCredit as english } from "./listed-credit.en.ts";
 
 export const listedCredit: Translation<typeof english> = {

@@ -1,12 +1,10 @@
 // Schedules ACME certificate orders, records their results and backs off after failures. One box orders for all.
 import { isDeepStrictEqual } from "node:util";
-import { dayMs, minuteMs } from "../../../domain/time-units.ts";
-import type { ChosenCertificate } from "./chosen-certificate.ts";
-import type { Asker } from "./site-certificate.ts";
-import type { KeyType } from "../../../runtime/client-hello.ts";
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
 import {
   AcmeFailure,
   type AcmeProblem,
@@ -19,6 +17,8 @@ import {
 import { renewalTimeOf } from "./authority.ts";
 import type { CertificateBundle } from "./bundle.ts";
 import type { AcmeAccount, Choice } from "./certificate-files.ts";
+import type { ChosenCertificate } from "./chosen-certificate.ts";
+import type { Asker } from "./site-certificate.ts";
 import type { AcmeState } from "./state.ts";
 import { readCertificateFiles } from "./upload.ts";
 

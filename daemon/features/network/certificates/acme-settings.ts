@@ -1,6 +1,6 @@
 // Checks the settings of an ACME order before it is placed.
 import { X509Certificate } from "node:crypto";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { NetworkContext } from "../service.ts";
 import type { AcmeSettings } from "./acme.ts";
 import { isDnsName } from "./host-names.ts";

@@ -1,14 +1,15 @@
 // Orders a certificate from an ACME server (RFC 8555): creates an account (optionally bound to an existing
 // external one), answers the HTTP-01 challenges and downloads the certificate. DNS challenges are not used
 // because each renewal would need manual work.
-import type { KeyType } from "../../../runtime/client-hello.ts";
+
 import { generateKeyPairSync } from "node:crypto";
-import { asFetch, type HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import {
   classifyConnectionError,
   formatConnectionFailure,
   isCertificateFailure,
-} from "../../../domain/boxes/connection-failure.ts";
+} from "#domain/boxes/connection-failure.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
+import { asFetch, type HttpClient } from "#runtime/outgoing/http-client.ts";
 
 export interface AcmeSettings {
   readonly directory: string;

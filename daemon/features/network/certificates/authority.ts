@@ -1,15 +1,16 @@
 // The box's own certificate authority, which devices install to trust the box. Its key and name never change.
 // Its certificate is reissued when its name constraints do, and a device may hold any of those certificates.
-import type { KeyType } from "../../../runtime/client-hello.ts";
+
 import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
 import type { Name } from "@peculiar/x509";
-import type { Environment } from "../../../../config/index.ts";
-import { localNameOfBox } from "../../../boxes/addresses.ts";
-import type { Core } from "../../../core.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { dateOf } from "../../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../../runtime/random.ts";
+import { localNameOfBox } from "#boxes/finding/addresses.ts";
+import type { Environment } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { dateOf } from "#runtime/clock.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
+import { type Random, uuidv7 } from "#runtime/random.ts";
 import {
   type CertificateBundle,
   type CertificateFacts,

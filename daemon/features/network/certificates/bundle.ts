@@ -1,8 +1,9 @@
 // A certificate with its private key and chain. They are stored in one file so that a crash cannot leave them
 // mismatched.
-import type { KeyType } from "../../../runtime/client-hello.ts";
+
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { rootCertificates } from "node:tls";
+import type { KeyType } from "#runtime/network/client-hello.ts";
 
 export interface CertificateBundle {
   /** The private key in PEM. */

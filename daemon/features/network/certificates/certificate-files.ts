@@ -1,13 +1,14 @@
 // Stores certificates and their keys in the box's secrets directory. Files are written atomically and only
 // the box can read them.
-import type { BoxId } from "../../../domain/ids.ts";
+
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { Fault } from "../../../runtime/faults.ts";
-import { ignoreMissing, replaceFile } from "../../../runtime/files.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { loadFileKey } from "#runtime/crypto/file-key.ts";
+import { Fault } from "#runtime/faults.ts";
+import { ignoreMissing, replaceFile } from "#runtime/files.ts";
 import type { AcmeProblem, AcmeSettings } from "./acme.ts";
 import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle } from "./bundle.ts";
-import { loadFileKey } from "../../../runtime/file-key.ts";
 
 /**
  * Where a certificate comes from. "own": signed by the box's own authority. "uploaded": imported by an
@@ -125,13 +126,13 @@ export class CertificateFiles {
   /** Reads the choice of certificate. */
   async chosen(): Promise<CertificateChoice> {
     const { sealedHmac, ...chosen } = await this.#readChoice();
-    const hmac = sealedHmac === undefined ? undefined : (await loadFileKey(this.#data))?.unseal(sealedHmac);
+    const hmac = sealedHmac === undefined ? undefined : (await loadFileKey(this.#data))?.decrypt(sealedHmac);
     if (!chosen.acme || hmac === undefined) return chosen;
     return { ...chosen, acme: { ...chosen.acme, settings: { ...chosen.acme.settings, hmac } } };
   }
 
   /** Encrypts an ACME server's HMAC key that an older version stored in plain text. */
-  async sealSecrets(): Promise<void> {
+  async encryptSecrets(): Promise<void> {
     const chosen = await this.#readChoice();
     if (chosen.acme?.settings.hmac !== undefined) await this.saveChoice(chosen);
   }
@@ -153,7 +154,7 @@ export class CertificateFiles {
 
   async saveChoice(chosen: CertificateChoice): Promise<void> {
     const hmac = chosen.acme?.settings.hmac;
-    const sealedHmac = hmac === undefined ? undefined : (await loadFileKey(this.#data))?.seal(hmac);
+    const sealedHmac = hmac === undefined ? undefined : (await loadFileKey(this.#data))?.encrypt(hmac);
     const omitPlainKey = (name: string, value: unknown): unknown =>
       name === "hmac" && sealedHmac !== undefined ? undefined : value;
     await replaceFile(this.#path("chosen.json"), JSON.stringify({ ...chosen, sealedHmac }, omitPlainKey));

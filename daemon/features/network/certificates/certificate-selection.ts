@@ -2,13 +2,13 @@
 // that it covers, until it expires. Otherwise the certificate from the box's own authority is used. Either can be
 // replaced without restarting the listeners.
 import { X509Certificate } from "node:crypto";
-import { localNameOfBox } from "../../../boxes/addresses.ts";
-import type { Core } from "../../../core.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import type { ClientHello } from "../../../runtime/client-hello.ts";
-import { badInput, isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
-import type { Tls } from "../../../runtime/tls.ts";
+import { localNameOfBox } from "#boxes/finding/addresses.ts";
+import type { Core } from "#core.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import type { ClientHello } from "#runtime/network/client-hello.ts";
+import type { Tls } from "#runtime/network/tls.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { AcmeProof, AcmeSettings } from "./acme.ts";
 import { AcmeOrders } from "./acme-renewal.ts";
 import { type Authority, buildAuthorityProfile } from "./apple-profile.ts";
@@ -25,9 +25,9 @@ import {
   type OfferedCertificate,
   toOffered,
 } from "./cups-computers.ts";
-import type { Asker } from "./site-certificate.ts";
 import { coversHost } from "./host-names.ts";
 import { OwnCertificates, type OwnCertificatesParts } from "./own-certificates.ts";
+import type { Asker } from "./site-certificate.ts";
 import type { CertificateState } from "./state.ts";
 import { readUpload } from "./upload.ts";
 

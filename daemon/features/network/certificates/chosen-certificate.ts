@@ -1,8 +1,8 @@
 // Holds the uploaded or ACME certificate of a box, and decides whether that is the site's or one of the box alone.
 import { isDeepStrictEqual } from "node:util";
-import type { Core } from "../../../core.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+import type { Core } from "#core.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CertificateBundle } from "./bundle.ts";
 import type { CertificateFiles, Choice } from "./certificate-files.ts";
 import { type CupsComputers, listRefusing, toOffered } from "./cups-computers.ts";
@@ -21,7 +21,7 @@ export class ChosenCertificate {
   readonly #parts: ChosenCertificateParts;
   readonly #files: CertificateFiles;
   readonly #computers: CupsComputers;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   /** Reviews have their own queue, so that a shutdown does not wait for the cluster. */
   readonly #reviewInTurn = createSerialQueue();
   #current = noChoice;
@@ -57,7 +57,7 @@ export class ChosenCertificate {
 
   /** Takes the site's certificate. If the site has none, a voter gives it the one that it has. */
   synchronize(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const { site } = this.#parts;
       if ((await this.#follow()) !== "vacant" || site?.role !== "voter") return;
       if (this.#current.bundles.length > 0) await this.#share({ owner: this.#parts.box, ...this.#current });
@@ -74,7 +74,7 @@ export class ChosenCertificate {
    * it holds at this box only. `build` returns undefined to change nothing.
    */
   choose(build: (current: Choice) => Choice | undefined, asker?: Asker): Promise<Refusal | undefined> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const ofSite = await this.#follow();
       // An order that is placed here must not take away the certificate that the other boxes have.
       const built = build(typeof ofSite === "object" && this.valid.length === 0 ? ofSite : this.#current);
@@ -94,7 +94,7 @@ export class ChosenCertificate {
 
   /** Changes the choice wherever it holds: at the site or at this box. `build` returns undefined to change nothing. */
   update(build: (current: Choice) => Choice | undefined, asker?: Asker): Promise<Refusal | undefined> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#follow();
       const choice = build(this.#current);
       if (choice && this.#current.isShared) return this.#share(choice, asker);
@@ -111,7 +111,7 @@ export class ChosenCertificate {
 
   /** Takes over the certificate that a replaced box had for itself. */
   inherit(choice: Choice): Promise<void> {
-    return this.#inTurn(() => this.#keep({ ...choice, owner: this.#parts.box }));
+    return this.#enqueue(() => this.#keep({ ...choice, owner: this.#parts.box }));
   }
 
   async #follow(): Promise<Choice | "vacant" | "unknown"> {

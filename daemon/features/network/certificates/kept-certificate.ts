@@ -1,14 +1,15 @@
-// Keeps among a box's settings what its replacement needs: a certificate that the box has for itself alone, sealed,
+// Keeps among a box's settings what its replacement needs: a certificate that the box has for itself alone, encrypted,
 // and which certificates its CUPS computers have seen.
+
+import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import type { BoxId } from "../../../domain/ids.ts";
-import type { Command } from "../../../state/commands.ts";
+import type { StartupCore } from "#core.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { certificateSetting } from "#settings/setting-secrets.ts";
+import type { Command } from "#state/commands.ts";
+import type { Certificates } from "./certificate-selection.ts";
 import { type CupsComputers, type CupsPin, cupsPins } from "./cups-computers.ts";
 import type { SharingCore } from "./site-certificate.ts";
-import { hash } from "node:crypto";
-import type { StartupCore } from "../../../core.ts";
-import { certificateSetting } from "../../../settings/setting-secrets.ts";
-import type { Certificates } from "./certificate-selection.ts";
 
 type KeepingCore = Omit<SharingCore, "role">;
 
@@ -24,12 +25,12 @@ export async function keepCertificate(
   const kept = sharedSettings.state.find(box, certificateSetting);
   const isHandedOver = kept?.isSealed === true && kept.via !== box;
   if (isHandedOver && certificates.exportExternal() === undefined) {
-    const handed = secrets.unseal((await sharedSettings.fetchSealed(kept)) ?? "");
+    const handed = secrets.decrypt((await sharedSettings.fetchEncrypted(kept)) ?? "");
     if (handed === undefined) return;
     await certificates.importExternal(handed);
   }
   const own = certificates.exportExternal();
-  const stored = own === undefined ? undefined : { value: hash("sha256", own), sealed: secrets.seal(own) };
+  const stored = own === undefined ? undefined : { value: hash("sha256", own), sealed: secrets.encrypt(own) };
   if (!isHandedOver && stored?.value === kept?.value) return;
   await store(core, { setting: certificateSetting, ...stored });
 }

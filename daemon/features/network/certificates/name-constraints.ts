@@ -3,8 +3,8 @@
 // the box reads it at every start and the X.509 library takes 22 MB.
 import type { X509Certificate } from "node:crypto";
 import { BlockList, isIP } from "node:net";
-import { sumBy } from "../../../domain/sum.ts";
-import { familyOf } from "../../../runtime/client-address.ts";
+import { sumBy } from "#domain/sum.ts";
+import { familyOf } from "#runtime/network/client-address.ts";
 
 export interface NameConstraints {
   /** Each of these DNS names is permitted, with all names below it. */

@@ -4,17 +4,17 @@
 // certificate that the device holds. So the main certificate has only the names that every certificate of
 // the authority has permitted. A name that was added later has a certificate of its own, chosen by SNI. So has a
 // host whose CUPS computers would refuse the main one. An RSA certificate is made when a client first needs it.
-import { type CupsPin, isAcceptedBy } from "./cups-computers.ts";
-import type { KeyType } from "../../../runtime/client-hello.ts";
+
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import type { Log } from "../../../runtime/log.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
 import {
   type BoxAuthority,
   isAuthorityDue,
-  issuedAtOf,
   isRenewalDue,
   issueCertificate,
+  issuedAtOf,
   loadOrCreateAuthority,
   makeAuthority,
   reissueAuthority,
@@ -22,6 +22,7 @@ import {
 } from "./authority.ts";
 import type { CertificateBundle, CertificateFacts } from "./bundle.ts";
 import type { BundleName, CertificateFiles } from "./certificate-files.ts";
+import { type CupsPin, isAcceptedBy } from "./cups-computers.ts";
 import { type CertificateNames, machineName, namesOfBox } from "./host-names.ts";
 import {
   localDomains,

@@ -1,16 +1,16 @@
-// Shares the uploaded or ACME certificate among all boxes, as a sealed setting of the site.
-import type { StartupCore } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { acmeAccountSetting, siteCertificateSetting } from "../../../settings/setting-secrets.ts";
-import type { Command } from "../../../state/commands.ts";
+// Shares the uploaded or ACME certificate among all boxes, as an encrypted setting of the site.
+import type { StartupCore } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { acmeAccountSetting, siteCertificateSetting } from "#settings/setting-secrets.ts";
+import type { Command } from "#state/commands.ts";
 import { type Choice, formatChoice, parseChoice } from "./certificate-files.ts";
 
 type Executor = Pick<StartupCore["accounting"], "execute">;
 
 export interface SharingCore extends Pick<StartupCore, "box" | "role" | "sharedSettings"> {
   readonly accounting: Executor;
-  readonly secrets: Pick<StartupCore["secrets"], "seal" | "unseal">;
+  readonly secrets: Pick<StartupCore["secrets"], "encrypt" | "decrypt">;
 }
 
 /** The operator who asks for a change, with the accounting that proves it to the voters. */
@@ -48,12 +48,12 @@ export class SiteCertificate {
     if (!this.isOn || (found?.revision ?? 0) === this.#replaced) return "unknown";
     if (!found) return "none";
     if (this.#read?.revision === found.revision) return this.#read.choice;
-    const text = secrets.unseal((await sharedSettings.fetchSealed(found)) ?? "");
+    const text = secrets.decrypt((await sharedSettings.fetchEncrypted(found)) ?? "");
     if (text === undefined) return this.role === "observer" ? "unknown" : "lost";
     const choice = parseChoice(text);
     const account = state.find("site", acmeAccountSetting);
     const { accountKey, hmac }: { accountKey?: string; hmac?: string } = JSON.parse(
-      (account && secrets.unseal(state.sealedOf(account) ?? "")) ?? "{}",
+      (account && secrets.decrypt(state.ciphertextOf(account) ?? "")) ?? "{}",
     );
     const acme = choice.acme && {
       ...choice.acme,
@@ -78,10 +78,13 @@ export class SiteCertificate {
       box,
       isOwn: true,
       ofSite: [
-        { setting: siteCertificateSetting, sealed: secrets.seal(formatChoice(choice, Object.keys(account))) },
+        {
+          setting: siteCertificateSetting,
+          sealed: secrets.encrypt(formatChoice(choice, Object.keys(account))),
+        },
         ...(keepsAccount
           ? []
-          : [{ setting: acmeAccountSetting, sealed: secrets.seal(JSON.stringify(account)) }]),
+          : [{ setting: acmeAccountSetting, sealed: secrets.encrypt(JSON.stringify(account)) }]),
       ],
       ofBox: [],
       checkedAt: this.#read?.revision ?? revision,

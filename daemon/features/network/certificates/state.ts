@@ -1,8 +1,9 @@
 // Types that describe the box's certificates to TLS listeners, web pages and the command line.
-import type { CupsPin } from "./cups-computers.ts";
+
 import type { AcmeProblem, AcmeSettings, AcmeStep } from "./acme.ts";
 import type { CertificateFacts } from "./bundle.ts";
 import type { CertificateSource } from "./certificate-files.ts";
+import type { CupsPin } from "./cups-computers.ts";
 import type { NameConstraints } from "./name-constraints.ts";
 
 export interface AcmeState extends Omit<AcmeSettings, "hmac" | "root"> {

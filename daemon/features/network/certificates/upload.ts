@@ -1,8 +1,9 @@
 // Reads a certificate uploaded by an administrator: PEM, DER or PFX files in any order, with an optionally
 // encrypted key. The result is a usable bundle or a refusal that says what is wrong.
-import type { KeyType } from "../../../runtime/client-hello.ts";
+
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { badInput, isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
 import {
   altNamesOf,
   type CertificateBundle,

@@ -1,7 +1,7 @@
 // Command `certificate`: shows the box's TLS certificate, and the fingerprint that users compare before they
 // trust it.
-import { command, text } from "../../../cli/declare.ts";
-import { formatDate } from "../../../words/format.ts";
+import { command, text } from "#cli/declare.ts";
+import { formatDate } from "#words/format.ts";
 
 export const certificateCommand = command("certificate", {
   options: { check: text("cli.option.certificate-check") },

@@ -1,21 +1,12 @@
 // Commands `network`: the place's networks and what each allows, and the servers that the box connects to.
-import {
-  choice,
-  command,
-  type Context,
-  noun,
-  flag,
-  type Output,
-  text,
-  usageError,
-} from "../../../cli/declare.ts";
+import { type Context, choice, command, flag, noun, type Output, text, usageError } from "#cli/declare.ts";
 import {
   type ClientNetwork,
   findClientNetwork,
   networkAccesses,
   stickNetworkName,
-} from "../../../domain/access/place-networks.ts";
-import { defined } from "../../../domain/defined.ts";
+} from "#domain/access/place-networks.ts";
+import { defined } from "#domain/defined.ts";
 import type { NetworksView } from "../routes/place-networks.ts";
 
 const allowsOption = choice(networkAccesses, "cli.option.network-allows");

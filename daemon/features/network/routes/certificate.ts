@@ -1,8 +1,8 @@
 // API routes for the box's TLS certificate (self-issued, uploaded or from ACME), and for trusting the box's
 // own authority.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { text, time } from "#http/schemas/shapes.ts";
 
 const source = z.enum(["own", "uploaded", "acme"]);
 

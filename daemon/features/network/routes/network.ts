@@ -1,8 +1,8 @@
 // API routes that show the site's network, change it on an appliance, and report whether the clock
 // is trusted.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, time } from "#http/schemas/shapes.ts";
 
 /**
  * Whether the box's clock is trusted enough to close an accounting period. If it is, `by` says where the time

@@ -1,12 +1,8 @@
 // The route that lists the place's networks. They are changed with the establishment, but are not public.
 import { z } from "zod";
-import {
-  maxNamedNetworks,
-  maxNetworkRanges,
-  networkAccesses,
-} from "../../../domain/access/place-networks.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
-import { version } from "../../../http/schemas/shapes.ts";
+import { maxNamedNetworks, maxNetworkRanges, networkAccesses } from "#domain/access/place-networks.ts";
+import { defineRoutes, note } from "#http/route.ts";
+import { version } from "#http/schemas/shapes.ts";
 
 const access = z
   .enum(networkAccesses)

@@ -1,6 +1,6 @@
 // French texts for the box's TLS certificate: its possible problems, and its settings page.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { certificate as english } from "./certificate.en.ts";
 
 export const certificate: Translation<typeof english> = {

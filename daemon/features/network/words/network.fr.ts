@@ -1,6 +1,6 @@
 // French texts for the network and clock settings: their current state, test results and options.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { network as english } from "./network.en.ts";
 
 export const network: Translation<typeof english> = {

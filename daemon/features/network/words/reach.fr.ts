@@ -1,5 +1,5 @@
 // French texts of the place's public address and networks.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { reach as english } from "./reach.en.ts";
 
 export const reach: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // French texts for the page that helps a device trust the box's certificate, and what does not work without
 // that.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { trust as english } from "./trust.en.ts";
 
 export const trust: Translation<typeof english> = {

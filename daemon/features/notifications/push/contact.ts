@@ -1,6 +1,6 @@
 // Chooses the contact that signs push messages (`sub` of RFC 8292). Apple's service refuses every message whose
 // contact is not at a public domain.
-import type { Config } from "../../../../config/index.ts";
+import type { Config } from "#config/index.ts";
 
 /** Names no site. It serves a box that has neither a public name nor a public mail address. */
 const neutralContact = "https://www.rfc-editor.org/rfc/rfc8292";

@@ -1,7 +1,7 @@
 // Web Push cryptography: encrypts a message for one browser (RFC 8291) and signs requests to its push service
 // (VAPID, RFC 8292).
 import { createCipheriv, createECDH, createPrivateKey, hkdfSync, sign } from "node:crypto";
-import type { PushAddress } from "../../../domain/reports/push-address.ts";
+import type { PushAddress } from "#domain/reports/push-address.ts";
 
 const curve = "prime256v1";
 const recordBytes = 4096;

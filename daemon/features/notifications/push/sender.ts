@@ -1,7 +1,7 @@
 // Sends a message to a browser through its push service.
 
-import type { Core } from "../../../core.ts";
-import type { PushAddress } from "../../../domain/reports/push-address.ts";
+import type { Core } from "#core.ts";
+import type { PushAddress } from "#domain/reports/push-address.ts";
 import { listPushContacts } from "./contact.ts";
 import { encryptPushMessage, PushKey } from "./encryption.ts";
 

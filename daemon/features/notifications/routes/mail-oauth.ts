@@ -1,7 +1,7 @@
 // API routes that set up mail through Microsoft 365 or Google, and try the mailbox for documents.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done } from "#http/schemas/shapes.ts";
 
 const provider = z.enum(["microsoft", "google"]);
 const microsoftId = z.string().regex(/^[\w.-]{0,100}$/);

@@ -1,7 +1,7 @@
 // API routes for outgoing mail: testing the settings, and listing queued and failed mails.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, time } from "#http/schemas/shapes.ts";
 import { oauthSetupView } from "./mail-oauth.ts";
 
 const mailView = z

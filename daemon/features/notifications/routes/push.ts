@@ -1,7 +1,7 @@
 // API routes for web push subscriptions, which notify a user while no page is open.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done } from "#http/schemas/shapes.ts";
 
 const endpoint = z.url().max(1_000);
 const secret = (maxLength: number) =>

@@ -1,6 +1,6 @@
 // French texts for the Mail page, mail through Microsoft 365 or Google, and findings about mail.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { mailOAuth as english } from "./mail-oauth.en.ts";
 
 export const mailOAuth: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // English texts for the mail server's setup, for mails about the site, and for self-registration.
-import { minPasswordLength } from "../../../domain/access/password-length.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
 
 export const mail = {
   "mail.register.subject": "Your printing account",

@@ -1,7 +1,7 @@
 // French texts for the mails that the box sends, and self-registration.
 
-import { minPasswordLength } from "../../../domain/access/password-length.ts";
-import type { Translation } from "../../../words/shape.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
+import type { Translation } from "#words/shape.ts";
 import type { mail as english } from "./mail-setup.en.ts";
 
 export const mail: Translation<typeof english> = {

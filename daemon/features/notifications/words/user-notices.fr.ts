@@ -1,6 +1,6 @@
 // French texts for the box's messages to a user, in the portal and at a terminal.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { messages as english } from "./user-notices.en.ts";
 
 export const messages: Translation<typeof english> = {

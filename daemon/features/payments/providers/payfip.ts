@@ -1,9 +1,9 @@
 // PayFiP, the payment service for French public bodies with a cash office (régie). Its notifications are
 // unsigned, so they only tell us which payment's status to fetch.
-import type { PaymentMode, PaymentReport } from "../../../domain/money/payment.ts";
-import { dateOf } from "../../../runtime/clock.ts";
-import { escapeHtml } from "../../../runtime/mail/html.ts";
-import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
+import type { PaymentMode, PaymentReport } from "#domain/money/payment.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { childNamed, elementsNamed, readXml, type XmlElement } from "#runtime/formats/xml.ts";
+import { escapeHtml } from "#runtime/mail/html.ts";
 import { fromMinorUnits, minorUnit, toMinorUnits } from "../minor-units.ts";
 import {
   type CheckoutRequest,

@@ -1,7 +1,7 @@
 // Parses PayZen's transactions and notifications, and lists its currencies. It makes no requests.
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { PaymentReport } from "../../../domain/money/payment.ts";
-import { totalAmount } from "../../../domain/sum.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { PaymentReport } from "#domain/money/payment.ts";
+import { totalAmount } from "#domain/sum.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
 import { fromMinorUnits } from "../minor-units.ts";
 import { lookUpProviderValue, type NotificationResult, UnreadableResponse } from "../provider-interface.ts";

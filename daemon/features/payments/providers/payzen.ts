@@ -1,8 +1,9 @@
 // PayZen and Lyra's other platforms (Systempay, Scellius, Sogecommerce), through REST API V4. Each payment is
 // a payment order whose link opens the provider's checkout page.
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { PaymentMode, PaymentReport } from "../../../domain/money/payment.ts";
-import { dateOf } from "../../../runtime/clock.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { PaymentMode, PaymentReport } from "#domain/money/payment.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { toFullLanguage } from "#words/index.ts";
 import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
 import { minorUnit, toMinorUnits } from "../minor-units.ts";
@@ -19,7 +20,6 @@ import {
   UnreadableResponse,
 } from "../provider-interface.ts";
 import { payzenCurrencies, payzenDecimals, readNotifiedPayment, readTransactions } from "./payzen-reports.ts";
-import { toFullLanguage } from "../../../words/index.ts";
 
 const defaultBaseUrl = "https://api.payzen.eu";
 /** The error code for an order that has no transaction yet, or no longer has one. */

@@ -1,7 +1,7 @@
 // Parses Stripe's sessions, charges, refunds and disputes, and lists its currencies. It makes no requests.
-import { currencyUnit, divideRounded, type Money, money } from "../../../domain/money/money.ts";
-import type { PaymentReport } from "../../../domain/money/payment.ts";
-import { sumAll } from "../../../domain/sum.ts";
+import { currencyUnit, divideRounded, type Money, money } from "#domain/money/money.ts";
+import type { PaymentReport } from "#domain/money/payment.ts";
+import { sumAll } from "#domain/sum.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
 import { fromMinorUnits, minorUnit } from "../minor-units.ts";
 import { lookUpProviderValue, UnreadableResponse } from "../provider-interface.ts";

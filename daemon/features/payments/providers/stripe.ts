@@ -1,8 +1,9 @@
 // Stripe Checkout: each payment gets a Checkout Session, and events are signed with the webhook endpoint's
 // secret.
-import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money/money.ts";
-import type { PaymentReport } from "../../../domain/money/payment.ts";
+import { defined } from "#domain/defined.ts";
+import { money } from "#domain/money/money.ts";
+import type { PaymentReport } from "#domain/money/payment.ts";
+import { toFullLanguage } from "#words/index.ts";
 import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
 import { toMinorUnits } from "../minor-units.ts";
@@ -26,7 +27,6 @@ import {
   stripeMinAmount,
   stripeStep,
 } from "./stripe-reports.ts";
-import { toFullLanguage } from "../../../words/index.ts";
 
 const defaultBaseUrl = "https://api.stripe.com";
 /** Pinned, because otherwise each account responds in the API version that was current when it was opened. */

@@ -1,10 +1,10 @@
 // API routes for the contracts with payment providers.
 import { z } from "zod";
-import { trialResults } from "../../../domain/money/contract-trial.ts";
-import { type ContractName, namePattern } from "../../../domain/ids.ts";
-import { paymentModes } from "../../../domain/money/payment.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, done, moneyOut, version } from "../../../http/schemas/shapes.ts";
+import { type ContractName, namePattern } from "#domain/ids.ts";
+import { trialResults } from "#domain/money/contract-trial.ts";
+import { paymentModes } from "#domain/money/payment.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { amount, done, moneyOut, version } from "#http/schemas/shapes.ts";
 
 export const contractName = z
   .string()

@@ -1,8 +1,8 @@
 // API routes that list and settle payment findings: online payments that need an administrator's decision.
 import { z } from "zod";
-import { paymentFindingKinds } from "../../../domain/money/payment-finding.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { amount, count, login, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import { paymentFindingKinds } from "#domain/money/payment-finding.ts";
+import { defineRoutes } from "#http/route.ts";
+import { amount, count, login, moneyOut, text, time } from "#http/schemas/shapes.ts";
 
 const findingView = z
   .object({
@@ -48,7 +48,7 @@ export const paymentFindingRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "runs-again",
     params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),

@@ -1,9 +1,9 @@
 // API routes that list online payments with their state, and compare them with a provider's statement.
 import { z } from "zod";
-import { differenceKinds, paymentStates } from "../../../domain/money/payment.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
-import { amount, count, done, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import { differenceKinds, paymentStates } from "#domain/money/payment.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import { amount, count, done, moneyOut, text, time } from "#http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
 
 /** Our id of a payment, or the provider's. */

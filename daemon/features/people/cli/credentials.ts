@@ -1,9 +1,9 @@
 // Commands `card`, `code`, `pin` and `password`, which set users' credentials. The box stores only hashes and
 // never shows them.
-import { command, noun } from "../../../cli/declare.ts";
-import { promptLine } from "../../../cli/input.ts";
-import { onlyIfSet } from "../../../cli/options.ts";
-import { untilOption } from "../../../cli/until.ts";
+import { command, noun } from "#cli/declare.ts";
+import { promptLine } from "#cli/input.ts";
+import { onlyIfSet } from "#cli/options.ts";
+import { untilOption } from "#cli/until.ts";
 import { reportChange } from "./users.ts";
 
 export const credentialCommands = [

@@ -1,7 +1,7 @@
 // Commands `guest`: create and list temporary accounts, each with a code to hand to the guest.
-import { amount, choice, command, noun } from "../../../cli/declare.ts";
-import { untilOption } from "../../../cli/until.ts";
-import { newCreditOrigins } from "../../../domain/money/credit-origin.ts";
+import { amount, choice, command, noun } from "#cli/declare.ts";
+import { untilOption } from "#cli/until.ts";
+import { newCreditOrigins } from "#domain/money/credit-origin.ts";
 import { readUsers } from "./users.ts";
 
 export const guestCommands = noun({ name: "guest", alias: "guests" }, [

@@ -1,11 +1,7 @@
 // Command-line options for a person's profile fields, generated from the table that defines those fields.
-import { type Fields, flag, type Option, text } from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
-import {
-  type PersonFieldName,
-  personFieldNames,
-  personFields,
-} from "../../../domain/people/person-fields.ts";
+import { type Fields, flag, type Option, text } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { type PersonFieldName, personFieldNames, personFields } from "#domain/people/person-fields.ts";
 
 type FieldOptions = {
   readonly [Name in PersonFieldName as (typeof personFields)[Name]["flag"]]: Option<

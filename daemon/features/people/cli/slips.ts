@@ -1,16 +1,16 @@
 // Command `slips`, and the options by which `import` gives slips to the people of its list.
 import { open, rm } from "node:fs/promises";
 import {
-  command,
   type Context,
+  command,
   dryRunOption,
   flag,
   type Output,
   type Say,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
+} from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import type { SlipOrder, SlipResult } from "../routes/slips.ts";
 import { readUsers } from "./users.ts";
 

@@ -1,10 +1,10 @@
 // Commands `group`, `department`, `activity` and `site`, which all have the same subcommands.
-import { readAllPages } from "../../../cli/all-pages.ts";
-import type { OrUndefined } from "../../../cli/client.ts";
+import { readAllPages } from "#cli/all-pages.ts";
+import type { OrUndefined } from "#cli/client.ts";
 import {
-  command,
   type Command,
   type Context,
+  command,
   flag,
   type Lines,
   noun,
@@ -12,10 +12,10 @@ import {
   type Pair,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { splitNames } from "../../../cli/input.ts";
-import { subtractGroups } from "../../../domain/people/group-nesting.ts";
-import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
+} from "#cli/declare.ts";
+import { splitNames } from "#cli/input.ts";
+import { subtractGroups } from "#domain/people/group-nesting.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import type { UnitChange, UnitDetails, UnitView } from "../routes/units.ts";
 import { readUsers } from "./users.ts";
 

@@ -1,10 +1,10 @@
 // Commands `user`.
-import { mentionOlder, readAllPages } from "../../../cli/all-pages.ts";
+import { mentionOlder, readAllPages } from "#cli/all-pages.ts";
 import {
   amount,
+  type Context,
   choice,
   command,
-  type Context,
   type Fields,
   flag,
   type Lines,
@@ -14,19 +14,19 @@ import {
   reasonOption,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { printerAndDayOptions } from "../../../cli/filter-options.ts";
-import { splitList } from "../../../cli/input.ts";
-import { parseUntil } from "../../../cli/until.ts";
-import { defined } from "../../../domain/defined.ts";
-import { timelineStates } from "../../../domain/money/ledger.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
-import { freeTextFields } from "../../../domain/people/person-fields.ts";
-import { roles } from "../../../domain/people/user.ts";
-import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
-import { formatLastWholeDay } from "../../../words/format.ts";
-import { fill, type Key } from "../../../words/index.ts";
+} from "#cli/declare.ts";
+import { printerAndDayOptions } from "#cli/filter-options.ts";
+import { splitList } from "#cli/input.ts";
+import { parseUntil } from "#cli/until.ts";
+import { defined } from "#domain/defined.ts";
+import { timelineStates } from "#domain/money/ledger.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import { freeTextFields } from "#domain/people/person-fields.ts";
+import { roles } from "#domain/people/user.ts";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { formatLastWholeDay } from "#words/format.ts";
+import { fill, type Key } from "#words/index.ts";
 import type { UserView } from "../routes/users.ts";
 import { fieldOptions } from "./person-fields.ts";
 

@@ -1,8 +1,8 @@
 // API route that creates a guest: a temporary account with a code to hand over.
 import { z } from "zod";
-import { newCreditOrigins } from "../../../domain/money/credit-origin.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
-import { amount, groupNames, text, time } from "../../../http/schemas/shapes.ts";
+import { newCreditOrigins } from "#domain/money/credit-origin.ts";
+import { defineRoutes, note } from "#http/route.ts";
+import { amount, groupNames, text, time } from "#http/schemas/shapes.ts";
 import { userView } from "./users.ts";
 
 export const guestView = z
@@ -27,7 +27,7 @@ export const guestRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({

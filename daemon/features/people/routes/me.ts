@@ -1,13 +1,13 @@
 // API routes for a user's own account: profile, credentials, signed-in browsers and available printers.
 import { z } from "zod";
-import { caveats } from "../../../domain/limits/print-terms.ts";
-import { ownFields } from "../../../domain/people/person-fields.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { digits, done, moneyOut, newPassword, purseStanding, time } from "../../../http/schemas/shapes.ts";
-import { creditParts } from "../../credit/routes.ts";
+import { caveats } from "#domain/limits/print-terms.ts";
+import { ownFields } from "#domain/people/person-fields.ts";
+import { credentialKinds } from "#domain/people/user.ts";
+import { creditParts } from "#features/credit/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { digits, done, moneyOut, newPassword, purseStanding, time } from "#http/schemas/shapes.ts";
+import { allLanguages } from "#words/index.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
-import { credentialKinds } from "../../../domain/people/user.ts";
-import { allLanguages } from "../../../words/index.ts";
 
 const browserView = z
   .object({
@@ -117,7 +117,7 @@ export const myRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "in-request",
+    reauthentication: "in-request",
     approval: "never",
     repeat: "runs-again",
     admitsSlip: true,
@@ -133,7 +133,7 @@ export const myRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     answer: z.object({ code: z.string() }),
   },
   "POST /api/v1/me/confirmation": {
@@ -144,7 +144,7 @@ export const myRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     answer: meView,
   },
   "PUT /api/v1/me/pin": {
@@ -155,7 +155,7 @@ export const myRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     body: z.strictObject({ pin: digits }),
     answer: meView,
   },

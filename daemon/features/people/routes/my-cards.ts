@@ -1,7 +1,7 @@
 // API routes with which a user lists their cards, and adds one by its number or at a reader.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { cardNumber, cardView, done, terminalName } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { cardNumber, cardView, done, terminalName } from "#http/schemas/shapes.ts";
 
 export const myCardRoutes = defineRoutes("me", {
   "GET /api/v1/me/cards": {
@@ -29,7 +29,7 @@ export const myCardRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     /** `replace` ends the other cards. */
     body: z.strictObject({ number: cardNumber.exactOptional(), replace: z.boolean().exactOptional() }),
     answer: done,
@@ -42,7 +42,7 @@ export const myCardRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params: z.object({ card: z.string().max(200) }),
     answer: done,
   },
@@ -54,7 +54,7 @@ export const myCardRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     body: z.strictObject({ terminal: terminalName }),
     answer: done,
   },

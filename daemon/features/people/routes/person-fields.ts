@@ -6,8 +6,8 @@ import {
   type PersonFieldName,
   type PersonValue,
   personFields,
-} from "../../../domain/people/person-fields.ts";
-import { email, groupNames } from "../../../http/schemas/shapes.ts";
+} from "#domain/people/person-fields.ts";
+import { email, groupNames } from "#http/schemas/shapes.ts";
 
 type Schemas<Names extends PersonFieldName> = {
   [Name in Names]: z.ZodExactOptional<z.ZodType<PersonValue<Name>, PersonValue<Name>>>;

@@ -1,8 +1,8 @@
 // API routes for self-registration: the user receives a code by mail, and confirms it to create the account.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { login, longText, newPassword, text } from "../../../http/schemas/shapes.ts";
-import { sessionView } from "../../sign-in/routes.ts";
+import { sessionView } from "#features/sign-in/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { login, longText, newPassword, text } from "#http/schemas/shapes.ts";
 
 export const registrationRoutes = defineRoutes("session", {
   "GET /api/v1/registration": {

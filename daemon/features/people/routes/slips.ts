@@ -1,8 +1,8 @@
 // Routes that give people a first password or a link, on slips of paper or by mail.
 import { z } from "zod";
-import { slipObstacles } from "../../../domain/people/slip.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { typedLogin } from "../../../http/schemas/shapes.ts";
+import { slipObstacles } from "#domain/people/slip.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { typedLogin } from "#http/schemas/shapes.ts";
 
 const maxNamedPeople = 20_000;
 const maxBodyBytes = 1024 * 1024;
@@ -102,7 +102,7 @@ export const slipRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "people.change",
-    freshProof: "always",
+    reauthentication: "always",
     approval: "never",
     repeat: "runs-again",
     maxBodyBytes,

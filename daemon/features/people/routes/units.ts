@@ -1,11 +1,10 @@
 // API routes for sites, groups, departments and activities, which share one set of schemas.
 import { z } from "zod";
-import { maxSiteBoxes } from "../../../domain/people/organisational-unit.ts";
-import { audiences, maxParents } from "../../../domain/people/group-nesting.ts";
-import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { done, groupName, sharedMark, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
+import { audiences, maxParents } from "#domain/people/group-nesting.ts";
+import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { listQuery, pageView } from "#http/schemas/lists.ts";
+import { done, groupName, sharedMark, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 export const unitView = z
   .object({
@@ -119,7 +118,7 @@ export const unitRoutes = defineRoutes("people", {
     summary: { en: "Add or change a group", fr: "Ajouter ou modifier un groupe" },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     ...set,

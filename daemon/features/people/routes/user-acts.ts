@@ -1,10 +1,10 @@
 // Routes that apply one action to many users. The response names the users for whom it was refused.
 
 import { z } from "zod";
-import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
-import { amount, groupNames, text } from "../../../http/schemas/shapes.ts";
+import { unitKinds } from "#domain/people/organisational-unit.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
+import { amount, groupNames, text } from "#http/schemas/shapes.ts";
 
 const userAct = z.discriminatedUnion("act", [
   z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),
@@ -50,7 +50,7 @@ export const userActRoutes = defineRoutes("people", {
     },
     who: "operator",
     permission: "money.add",
-    freshProof: "large-amounts",
+    reauthentication: "large-amounts",
     approval: "when-large",
     repeat: "by-key",
     body,

@@ -1,10 +1,11 @@
 // Users and their credentials.
 import { z } from "zod";
-import { obstacles } from "../../../domain/limits/print-terms.ts";
-import { personFieldNames } from "../../../domain/people/person-fields.ts";
-import { roles as roleNames, credentialKinds } from "../../../domain/people/user.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
+import { obstacles } from "#domain/limits/print-terms.ts";
+import { personFieldNames } from "#domain/people/person-fields.ts";
+import { credentialKinds, roles as roleNames } from "#domain/people/user.ts";
+import { creditParts } from "#features/credit/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { listQuery, pageView } from "#http/schemas/lists.ts";
 import {
   amount,
   cardNumber,
@@ -21,9 +22,8 @@ import {
   typedLogin,
   unitFilter,
   version,
-} from "../../../http/schemas/shapes.ts";
-import { peopleColumns } from "../../../state/people-index.ts";
-import { creditParts } from "../../credit/routes.ts";
+} from "#http/schemas/shapes.ts";
+import { peopleColumns } from "#state/people/people-index.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const maxUnitsInScope = 50;
@@ -226,7 +226,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params,
     /** `endsAt` is when a loaned card expires, in ms since 1970. `replace` ends the other cards. */
     body: z.strictObject({
@@ -254,7 +254,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params: params.extend({ card: z.string().max(200) }),
     answer: userView,
   },
@@ -266,7 +266,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params,
     body: z.strictObject({ number: cardNumber }),
     answer: userView,
@@ -279,7 +279,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params,
     answer: userView,
   },
@@ -291,7 +291,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params,
     body: z.strictObject({ code: digits }),
     answer: userView,
@@ -304,7 +304,7 @@ export const userRoutes = defineRoutes("people", {
     who: "operator",
     permission: "cards.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     params,
     body: z.strictObject({ pin: digits }),
     answer: userView,

@@ -1,9 +1,9 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
-import { sessionView } from "../../sign-in/routes.ts";
+import { sessionView } from "#features/sign-in/routes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { listQuery, pageView } from "#http/schemas/lists.ts";
+import { moneyOut, printerName, time } from "#http/schemas/shapes.ts";
 
 const priceRange = z
   .object({ least: moneyOut, most: moneyOut })
@@ -192,7 +192,7 @@ export const visitRoutes = defineRoutes("session", {
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     answer: z.object({ code: z.string(), amount: moneyOut }),

@@ -1,18 +1,18 @@
 // Gives slips: stores the hashes of their secrets, then lays the slips out as a PDF or mails their links. The
 // secrets themselves are not stored.
 import { hash } from "node:crypto";
-import type { QueueOptions } from "../../../runtime/mail/pending-mail.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { applyToEach } from "../../../http/bulk-actions.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import { makeFileInThread } from "../../../runtime/file-threads/runner.ts";
-import { formatLastWholeDay } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { chooseLanguage } from "../../../words/offered-languages.ts";
-import { linkOrigin } from "../../network/index.ts";
-import { drawSlipSecrets } from "../../sign-in/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { drawSlipSecrets } from "#features/sign-in/index.ts";
+import { applyToEach } from "#http/bulk-actions.ts";
+import { Fault } from "#runtime/faults.ts";
+import { makeFileInThread } from "#runtime/file-threads/runner.ts";
+import type { QueueOptions } from "#runtime/mail/pending-mail.ts";
+import { formatLastWholeDay } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
+import { chooseLanguage } from "#words/offered-languages.ts";
 import type { SlipOrder, SlipResult } from "../routes/slips.ts";
 import type { PeopleContext } from "../service.ts";
 import { randomDigits } from "../sign-in-code-generator.ts";

@@ -1,6 +1,6 @@
 // Builds the notes that distinguish the slips of people with the same name in one class. Pure.
-import type { User } from "../../../domain/people/user.ts";
-import { type Language, say } from "../../../words/index.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Language, say } from "#words/index.ts";
 
 type Person = Pick<User, "login" | "name" | "department" | "email" | "groups">;
 

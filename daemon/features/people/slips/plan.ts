@@ -1,16 +1,16 @@
 // Works out who of the named people gets a slip or a link, and why the others do not.
-import type { Core } from "../../../core.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import { splitName } from "../../../domain/people/person-names.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { findSlipObstacle, type SlipReplaces } from "../../../domain/people/slip.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keepsPasswords } from "../../../domain/people/user-source.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
-import { slipsFrom } from "../../../state/feature-levels.ts";
-import { type Language, say } from "../../../words/index.ts";
+import type { Core } from "#core.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { patronOf } from "#domain/people/patron.ts";
+import { splitName } from "#domain/people/person-names.ts";
+import { findSlipObstacle, type SlipReplaces } from "#domain/people/slip.ts";
+import type { User } from "#domain/people/user.ts";
+import { keepsPasswords } from "#domain/people/user-source.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import { slipsFrom } from "#state/feature-levels.ts";
+import { type Language, say } from "#words/index.ts";
 import type { SkippedSlip, SlipOrder, SlipPreview } from "../routes/slips.ts";
-import { patronOf } from "../../../domain/people/patron.ts";
 
 /** Keeps a request within the time that clients wait. The same request again serves the rest. */
 const maxSlips = 4_000;

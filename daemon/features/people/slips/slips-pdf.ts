@@ -1,9 +1,9 @@
 // Renders slips as a PDF to cut up, eight per page. Each class begins on a new page.
-import { fitLogo, type Letterhead } from "../../../domain/boxes/establishment.ts";
-import { drawing } from "../../../runtime/paper/blocks.ts";
-import { type PaperFile, renderCards } from "../../../runtime/paper/pages.ts";
-import { accent, grey, type Paper, type Place, type TextStyle } from "../../../runtime/paper/paper.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { fitLogo, type Letterhead } from "#domain/boxes/establishment.ts";
+import { drawing } from "#runtime/paper/blocks.ts";
+import { type PaperFile, renderCards } from "#runtime/paper/pages.ts";
+import { accent, grey, type Paper, type Place, type TextStyle } from "#runtime/paper/paper.ts";
+import { type Language, say } from "#words/index.ts";
 
 export interface PrintedSlip {
   readonly name: string;

@@ -1,6 +1,6 @@
 // French texts for the console's user pages: accounts, credit, statements and secrets.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { accounts as english } from "./accounts.en.ts";
 
 export const accounts: Translation<typeof english> = {

@@ -1,11 +1,6 @@
 // The words for each field of a person's profile: in the console, on the command line, in lists, in
 // directories and in the portal.
-import type {
-  FieldWith,
-  OwnField,
-  PersonFieldName,
-  personFields,
-} from "../../../domain/people/person-fields.ts";
+import type { FieldWith, OwnField, PersonFieldName, personFields } from "#domain/people/person-fields.ts";
 
 type FieldKey =
   | `admin.account.${PersonFieldName}`

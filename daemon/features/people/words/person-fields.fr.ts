@@ -1,6 +1,6 @@
 // Les mots de chaque champ d'une personne : dans la console, en ligne de commande, dans les listes, les
 // annuaires et le portail.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { personFieldWords as english } from "./person-fields.en.ts";
 
 export const personFieldWords: Translation<typeof english> = {

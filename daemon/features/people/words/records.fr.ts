@@ -1,6 +1,6 @@
 // French texts for the pages of one person, unit or budget, and for the states of people in lists.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { records as english } from "./records.en.ts";
 
 export const records: Translation<typeof english> = {

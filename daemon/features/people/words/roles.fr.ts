@@ -1,6 +1,6 @@
 // French texts for roles, their site and department scopes, and releasing other users' documents.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { roles as english } from "./roles.en.ts";
 
 export const roles: Translation<typeof english> = {

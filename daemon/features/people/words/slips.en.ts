@@ -1,5 +1,5 @@
 // English texts for slips and links.
-import { minPasswordLength } from "../../../domain/access/password-length.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
 export const slips = {
   "slips.title": "Slips and links",
   "slips.intro":

@@ -1,7 +1,7 @@
 // French texts for slips and links.
 
-import { minPasswordLength } from "../../../domain/access/password-length.ts";
-import type { Translation } from "../../../words/shape.ts";
+import { minPasswordLength } from "#domain/access/password-length.ts";
+import type { Translation } from "#words/shape.ts";
 import type { slips as english } from "./slips.en.ts";
 
 export const slips: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for sites, groups, departments and activities: their lists, pages and commands.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { units as english } from "./units.en.ts";
 
 export const units: Translation<typeof english> = {

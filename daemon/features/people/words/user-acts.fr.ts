@@ -1,6 +1,6 @@
 // French texts for actions on many users at once.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { userActs as english } from "./user-acts.en.ts";
 
 export const userActs: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for printing without an account.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { visits as english } from "./visits.en.ts";
 
 export const visits: Translation<typeof english> = {

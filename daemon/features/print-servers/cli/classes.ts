@@ -1,11 +1,11 @@
 // Support for CUPS classes in the `print-server` commands: creates a pool on the box for each class, and
 // formats classes for the tables.
-import type { Context, Say } from "../../../cli/declare.ts";
-import type { QueueView } from "../../printers/routes.ts";
+import type { Context, Say } from "#cli/declare.ts";
+import type { QueueView } from "#features/printers/routes.ts";
 import type { CupsClass } from "../cups-classes.ts";
+import type { BoxQueues } from "../redirect.ts";
 import { type BoxPools, type ClassOutcome, isPooled, originalMembersOf } from "../redirect-classes.ts";
 import type { RedirectRecord } from "../redirect-record.ts";
-import type { BoxQueues } from "../redirect.ts";
 
 /**
  * Adds `addPool` to the operations on the box's queues. A printer pool is first created in the same way as

@@ -1,8 +1,8 @@
 // API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
-import { maxTicketCopies } from "../../../domain/jobs/document.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { jobId, moneyOut, text } from "../../../http/schemas/shapes.ts";
+import { maxTicketCopies } from "#domain/jobs/document.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { jobId, moneyOut, text } from "#http/schemas/shapes.ts";
 
 const job = z.object({ job: jobId });
 const state = z.object({

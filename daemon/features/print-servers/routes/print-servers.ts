@@ -1,10 +1,10 @@
 // API routes that redirect a Windows print server's queues through a box, and import the print logs of
 // servers and computers.
 import { z } from "zod";
-import { skipReasons } from "../../../domain/jobs/counted-print.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
-import { queueName, text } from "../../../http/schemas/shapes.ts";
+import { skipReasons } from "#domain/jobs/charges/counted-print.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import { queueName, text } from "#http/schemas/shapes.ts";
 
 const document = ["application/octet-stream"] as const;
 

@@ -1,8 +1,8 @@
 // The `price` commands: set, list and import price profiles.
 import {
   amount,
-  command,
   type Context,
+  command,
   dryRunOption,
   flattenLines,
   type Lines,
@@ -11,20 +11,20 @@ import {
   text,
   upload,
   usageError,
-} from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
-import { formatSkippedInput } from "../../../cli/list-files.ts";
-import { defined } from "../../../domain/defined.ts";
-import { formatPercent, readPercent } from "../../../words/format.ts";
+} from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { formatSkippedInput } from "#cli/list-files.ts";
+import { defined } from "#domain/defined.ts";
+import { formatPercent, readPercent } from "#words/format.ts";
+import { localeOf } from "#words/languages.ts";
 import {
   formatLargeFormat,
   formatSizeFactors,
   formatSizePrices,
   formatTariff,
-} from "../../../words/size-prices.ts";
+} from "#words/money/size-prices.ts";
 import type { PriceView } from "../routes/prices.ts";
 import { collectPairs, parseOptionPrices, parsePairs } from "./print-options.ts";
-import { localeOf } from "../../../words/languages.ts";
 
 export const priceCommands = noun("price", [
   command("set <profile>", {

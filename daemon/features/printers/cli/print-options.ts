@@ -1,7 +1,7 @@
 // Print options on the command line: lists of `name=value`, for a queue's defaults and for prices.
-import { type Context, parseAmount, usageError } from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
-import { defined } from "../../../domain/defined.ts";
+import { type Context, parseAmount, usageError } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { defined } from "#domain/defined.ts";
 import type { QueueDefaultsView } from "../routes/print-options.ts";
 import type { QueueView } from "../routes/queues.ts";
 

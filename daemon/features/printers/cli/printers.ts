@@ -1,23 +1,23 @@
 // The `printer` commands: add, list, show, calibrate and remove printers.
 import {
   type Arguments,
+  type Context,
   choice,
   command,
-  type Context,
   flag,
   type Lines,
   noun,
   type Pair,
   text,
-} from "../../../cli/declare.ts";
-import { promptLines, splitNames } from "../../../cli/input.ts";
-import { translateKeyword } from "../../../cli/keywords.ts";
-import { defined } from "../../../domain/defined.ts";
-import { codeMakes } from "../../../domain/printers/accounting-code.ts";
-import { paperLevelText, trayName } from "../../../words/paper-levels.ts";
-import { reasonsSentence } from "../../../words/reasons.ts";
-import type { Language } from "../../../words/say.ts";
-import { supplyLevelText, supplyName } from "../../../words/supplies.ts";
+} from "#cli/declare.ts";
+import { promptLines, splitNames } from "#cli/input.ts";
+import { translateKeyword } from "#cli/keywords.ts";
+import { defined } from "#domain/defined.ts";
+import { codeMakes } from "#domain/printers/accounting-code.ts";
+import { paperLevelText, trayName } from "#words/printing/paper-levels.ts";
+import { supplyLevelText, supplyName } from "#words/printing/supplies.ts";
+import { reasonsSentence } from "#words/reasons.ts";
+import type { Language } from "#words/say.ts";
 import type { PrinterView } from "../routes/printers.ts";
 
 const secretOptions = {

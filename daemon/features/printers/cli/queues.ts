@@ -2,9 +2,9 @@
 // addresses.
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Arguments, choice, command, flag, noun, text, usageError } from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
-import { defined } from "../../../domain/defined.ts";
+import { type Arguments, choice, command, flag, noun, text, usageError } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
+import { defined } from "#domain/defined.ts";
 import { formatQueueDefaults, parseQueueDefaults } from "./print-options.ts";
 
 const driverLanguages = {

@@ -1,9 +1,9 @@
 // Builds the PowerShell scripts that detect, add and remove a print queue on Windows, run by a person, by Intune or
 // by Group Policy. They are written for Windows PowerShell 5.1.
-import { charsetAndLanguage, group, keyword, uri } from "../../../ipp-protocol/build.ts";
-import { encode } from "../../../ipp-protocol/encode.ts";
-import { tags } from "../../../ipp-protocol/message.ts";
-import { operations } from "../../../ipp-protocol/codes.ts";
+import { charsetAndLanguage, group, keyword, uri } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { encode } from "#ipp-protocol/encode.ts";
+import { tags } from "#ipp-protocol/message.ts";
 
 /**
  * Quotes a PowerShell string. Typographic quotes are escaped too, because PowerShell treats them as plain

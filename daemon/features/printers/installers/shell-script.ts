@@ -1,5 +1,5 @@
 // Builds the shell script that adds a print queue on macOS or Linux with CUPS's `lpadmin`.
-import type { Sides } from "../../../domain/jobs/document.ts";
+import type { Sides } from "#domain/jobs/document.ts";
 
 export interface ScriptSentences {
   /** The message printed after the printer has been added. */

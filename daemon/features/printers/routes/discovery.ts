@@ -1,7 +1,7 @@
 // Routes that discover printers, for the first-run wizard and the console's forms.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { queryBoolean } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { queryBoolean } from "#http/schemas/shapes.ts";
 
 export const foundPrinter = z
   .object({

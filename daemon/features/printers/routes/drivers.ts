@@ -1,16 +1,16 @@
 // Routes for printer manufacturers' drivers. They cover the driver that a queue is tied to, test documents
 // produced by a driver, and overruns (unconverted jobs that printed more than was reserved for them).
 import { z } from "zod";
-import { driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
+import { driverOptions, removedCommands } from "#domain/jobs/driver-file.ts";
 import {
   commandMeanings,
   driverColors,
   driverLanguages,
   maxDriverCodeLength,
   maxDriverCommands,
-} from "../../../domain/printers/queue-driver.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, printerName } from "../../../http/schemas/shapes.ts";
+} from "#domain/printers/queue-driver.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, printerName } from "#http/schemas/shapes.ts";
 
 const driverFields = {
   name: z.string().trim().min(1).max(200),

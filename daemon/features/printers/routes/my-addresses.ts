@@ -1,8 +1,8 @@
 // Routes for a user's personal queue addresses. A job sent to such an address belongs to that user, whatever
 // user name the device sends.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, queueName, text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, queueName, text, time } from "#http/schemas/shapes.ts";
 
 const address = z
   .object({
@@ -53,7 +53,7 @@ export const myAddressRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     body: z.strictObject({ queue: queueName, device: text }),
     answer: z.object({
       id: z.string(),

@@ -6,8 +6,8 @@ import {
   maxSizeFactor,
   type PricedSize,
   pricedSizes,
-} from "../../../domain/jobs/size-price.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+} from "#domain/jobs/charges/size-price.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 import {
   amount,
   done,
@@ -17,7 +17,7 @@ import {
   priceName,
   sharedMark,
   version,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { finishPrices, paperTypePrices } from "./print-options.ts";
 
 const forEachSize = <T>(factor: T) =>

@@ -1,9 +1,9 @@
 // API schemas for print options: those a printer supports, those a job or a queue's defaults select, and
 // their prices.
 import { z } from "zod";
-import { finishKinds } from "../../../domain/jobs/finishings.ts";
-import { isOptionName } from "../../../domain/jobs/print-options.ts";
-import { optionName } from "../../../http/schemas/shapes.ts";
+import { finishKinds } from "#domain/jobs/options/finishings.ts";
+import { isOptionName } from "#domain/jobs/options/print-options.ts";
+import { optionName } from "#http/schemas/shapes.ts";
 
 const optionValue = z.string().refine(isOptionName);
 

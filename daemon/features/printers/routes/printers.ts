@@ -1,10 +1,10 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 import { z } from "zod";
-import { codeMakes } from "../../../domain/printers/accounting-code.ts";
-import { alertCauses } from "../../../domain/reports/alert.ts";
-import { paperStates } from "../../../domain/printers/paper-level.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { hours } from "../../../http/schemas/hours.ts";
+import { codeMakes } from "#domain/printers/accounting-code.ts";
+import { paperStates } from "#domain/printers/paper-level.ts";
+import { alertCauses } from "#domain/reports/alert.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { hours } from "#http/schemas/hours.ts";
 import {
   count,
   done,
@@ -14,7 +14,7 @@ import {
   printerName,
   time,
   version,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { loadedTray } from "./print-options.ts";
 
 const maxGroupsOfPrinter = 20;

@@ -1,8 +1,8 @@
 // Routes of queues: the addresses that users print to.
 import { z } from "zod";
-import { isOneSite } from "../../../domain/access/address-range.ts";
-import { maxQueuePrinters } from "../../../domain/printers/printing.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { isOneSite } from "#domain/access/address-range.ts";
+import { maxQueuePrinters } from "#domain/printers/printing.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 import {
   done,
   maxSettingsBodyBytes,
@@ -11,7 +11,7 @@ import {
   queueName,
   sharedMark,
   version,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { queueDefaults } from "./print-options.ts";
 import { title, titleIn } from "./printers.ts";

@@ -1,6 +1,6 @@
 // French texts for the instructions with which users add the printer to their own devices.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { adding as english } from "./adding.en.ts";
 
 export const adding: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for discovering printers that are not set up yet.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { discovery as english } from "./discovery.en.ts";
 
 export const discovery: Translation<typeof english> = {

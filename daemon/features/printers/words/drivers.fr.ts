@@ -1,7 +1,7 @@
 // French texts for vendor drivers: queues that pass their files through, what a conversion loses, and
 // overruns.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { drivers as english } from "./drivers.en.ts";
 
 export const drivers: Translation<typeof english> = {

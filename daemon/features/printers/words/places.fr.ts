@@ -1,6 +1,6 @@
 // French texts for the display names of printers and queues, and who may print to a queue.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { places as english } from "./places.en.ts";
 
 export const places: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // French texts for print options (trays, paper types, output bins and finishes): choosing them, their prices,
 // and their absence at a printer.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { printOptions as english } from "./print-options.en.ts";
 
 export const printOptions: Translation<typeof english> = {

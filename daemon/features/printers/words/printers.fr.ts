@@ -1,7 +1,7 @@
 // French texts for a printer's page in the console and the box's findings about it, such as toner and the
 // test page.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { printer as english } from "./printers.en.ts";
 
 export const printer: Translation<typeof english> = {

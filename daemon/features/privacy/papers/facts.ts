@@ -1,10 +1,10 @@
 // Serves the accessibility statement and the privacy register, filled in from the current settings and state.
-import type { Core } from "../../../core.ts";
-import { isKeyExpired } from "../../../domain/access/api-key.ts";
-import { defined } from "../../../domain/defined.ts";
-import { listFolderServers } from "../../../domain/jobs/scan.ts";
-import { formatDay } from "../../../words/format.ts";
-import { linkOrigin } from "../../network/index.ts";
+import type { Core } from "#core.ts";
+import { isKeyExpired } from "#domain/access/api-key.ts";
+import { defined } from "#domain/defined.ts";
+import { listFolderServers } from "#domain/jobs/scans/scan.ts";
+import { linkOrigin } from "#features/network/index.ts";
+import { formatDay } from "#words/format.ts";
 import type { PrivacyContext } from "../service.ts";
 import { buildAccessibilityStatement as buildStatementFromFacts } from "./accessibility-statement.ts";
 import type { RegisterFacts } from "./privacy-register.ts";

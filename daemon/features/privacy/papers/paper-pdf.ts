@@ -1,14 +1,7 @@
 // Renders a compliance document as a PDF whose blanks are filled in by hand.
-import {
-  type Block,
-  heading,
-  listItem,
-  mainHeading,
-  paragraph,
-  space,
-} from "../../../runtime/paper/blocks.ts";
-import { type PaperFile, renderPages } from "../../../runtime/paper/pages.ts";
-import { layOutTable, type TableColumn } from "../../../runtime/paper/table.ts";
+import { type Block, heading, listItem, mainHeading, paragraph, space } from "#runtime/paper/blocks.ts";
+import { type PaperFile, renderPages } from "#runtime/paper/pages.ts";
+import { layOutTable, type TableColumn } from "#runtime/paper/table.ts";
 import { applyFrenchSpacing, type ComplianceDocument, type ComplianceSection } from "./paper.ts";
 
 export interface CompliancePdfRequest {

@@ -1,6 +1,6 @@
 // Generates the record of processing activities required by GDPR article 30, plus an impact assessment
 // template. Both are built from the current settings, so they mention only what this box does.
-import { closedUserRetentionDays, type Retention } from "../../../domain/people/personal-data-retention.ts";
+import { closedUserRetentionDays, type Retention } from "#domain/people/personal-data-retention.ts";
 import { buildImpactAssessment } from "./impact-assessment.ts";
 import { type ComplianceDocument, type ComplianceSection, longPlaceholder } from "./paper.ts";
 

@@ -1,7 +1,7 @@
 // Route for the compliance documents (accessibility statement, privacy register), which are generated from
 // the current settings.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes } from "#http/route.ts";
 
 export const paperRoutes = defineRoutes("settings", {
   "GET /api/v1/papers/{paper}": {

@@ -1,7 +1,7 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { time, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
 const days = z.int().min(1).max(36_525);

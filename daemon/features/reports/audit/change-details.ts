@@ -1,18 +1,18 @@
 // Describes the details of an audit row in the reader's language: values before and after, fields, rights.
-import type { Core } from "../../../core.ts";
-import { type AuditChange, type AuditValue, auditFields } from "../../../domain/reports/audit-changes.ts";
-import { findActEntry } from "../../../domain/reports/audit-entry.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { AuditRow } from "../../../domain/money/ledger.ts";
-import { money } from "../../../domain/money/money.ts";
-import { stripUrlCredentials } from "../../../runtime/log.ts";
-import { formatCount, formatMoney, formatPercent, formatWhen } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/say.ts";
+import type { Core } from "#core.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { AuditRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { type AuditChange, type AuditValue, auditFields } from "#domain/reports/audit-changes.ts";
+import { findActEntry } from "#domain/reports/audit-entry.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { formatCalendarDay } from "#words/calendar.ts";
+import { formatCount, formatMoney, formatPercent, formatWhen } from "#words/format.ts";
+import { defaultPriceName } from "#words/money/price-names.ts";
+import { type Language, say } from "#words/say.ts";
+import { settingOptionText } from "#words/settings.ts";
 import { findText, translateKeyword } from "./names.ts";
-import { formatCalendarDay } from "../../../words/calendar.ts";
-import { defaultPriceName } from "../../../words/price-names.ts";
-import { settingOptionText } from "../../../words/settings.ts";
-import { printerDisplayName } from "../../../http/printer-titles.ts";
 
 interface Reader extends Pick<Core, "accounting" | "currency" | "zone"> {
   readonly language: Language;

@@ -1,7 +1,12 @@
 // Turns a change in the ledger into a sentence in the reader's language.
-import { defaultPriceName } from "../../../words/price-names.ts";
-import type { Core } from "../../../core.ts";
-import { isAuditAct } from "../../../domain/reports/audit-acts.ts";
+
+import type { Core } from "#core.ts";
+import { type PrinterName, type TillName, userAccount } from "#domain/ids.ts";
+import { budgetAccount, budgetOwnerOf } from "#domain/limits/purse.ts";
+import type { AuditRow, JobRow, MoneyRow, TillRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { findMovement } from "#domain/money/movement.ts";
+import { isAuditAct } from "#domain/reports/audit-acts.ts";
 import {
   authorOf,
   type ChangeRow,
@@ -9,22 +14,18 @@ import {
   findJobAct,
   listConcerned,
   splitSubject,
-} from "../../../domain/reports/audit-entry.ts";
-import { type PrinterName, userAccount, type TillName } from "../../../domain/ids.ts";
-import type { AuditRow, JobRow, MoneyRow, TillRow } from "../../../domain/money/ledger.ts";
-import { money } from "../../../domain/money/money.ts";
-import { findMovement } from "../../../domain/money/movement.ts";
-import { budgetOwnerOf, budgetAccount } from "../../../domain/limits/purse.ts";
-import { describeSetting } from "../../../http/change-settings.ts";
-import { findNameByLogin, userNameOf, nameAuthor } from "../../../http/person-names.ts";
-import { printerDisplayName } from "../../../http/printer-titles.ts";
-import { stripUrlCredentials } from "../../../runtime/log.ts";
-import { formatMoney, formatMonth } from "../../../words/format.ts";
-import { fill, type Language, say } from "../../../words/say.ts";
+} from "#domain/reports/audit-entry.ts";
+import { describeSetting } from "#http/change-settings.ts";
+import { findNameByLogin, nameAuthor, userNameOf } from "#http/person-names.ts";
+import { printerDisplayName } from "#http/printer-titles.ts";
+import { stripUrlCredentials } from "#runtime/logs/log.ts";
+import { formatMoney, formatMonth } from "#words/format.ts";
+import { defaultPriceName } from "#words/money/price-names.ts";
+import { fill, type Language, say } from "#words/say.ts";
+import { describeStoredReason } from "#words/stored-reason.ts";
 import type { AuditEntry } from "../routes/audit.ts";
 import { describeAuditDetails } from "./change-details.ts";
 import { findText } from "./names.ts";
-import { describeStoredReason } from "../../../words/stored-reason.ts";
 
 type Sources = Pick<Core, "accounting" | "settings" | "currency" | "zone">;
 type Description = Pick<AuditEntry, "act" | "sentence" | "details">;

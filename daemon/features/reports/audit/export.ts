@@ -1,10 +1,10 @@
 // Writes a list of changes or sign-ins as a CSV or XLSX file, while it is read, so that it has no size limit.
 import { Readable } from "node:stream";
-import type { FileAnswer } from "../../../http/handler.ts";
-import { wallTimeOf } from "../../../runtime/days.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { toFileName } from "../../../words/file-name.ts";
-import { type Language, say } from "../../../words/say.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { wallTimeOf } from "#runtime/days.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { toFileName } from "#words/file-name.ts";
+import { type Language, say } from "#words/say.ts";
 import { formatCsvHeader, formatCsvRows } from "../csv.ts";
 import { reportMediaTypes } from "../files.ts";
 import type { AuditEntry, auditFormats } from "../routes/audit.ts";

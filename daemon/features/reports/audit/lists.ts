@@ -1,13 +1,13 @@
 // Reads the two lists of the auditor's page: changes from the ledger, and security events from the box's log.
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
-import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { beginningOf, dayAt } from "../../../runtime/days.ts";
-import { mapInTurns } from "../../../runtime/event-loop.ts";
-import { type LogFileLine, parseLogLine } from "../../../runtime/log-line.ts";
-import type { Language } from "../../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { UnitKind } from "#domain/people/organisational-unit.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { beginningOf, dayAt } from "#runtime/days.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import { type LogFileLine, parseLogLine } from "#runtime/logs/log-line.ts";
+import type { Language } from "#words/index.ts";
 import type { AuditEntry, AuditPage, ChangeListQuery, SignInListQuery } from "../routes/audit.ts";
 import type { ReportsContext } from "../service.ts";
 import { describeChange } from "./change-sentences.ts";

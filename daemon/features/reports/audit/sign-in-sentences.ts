@@ -1,19 +1,19 @@
 // Turns a security event of the log into a sentence in the reader's language.
-import { defined } from "../../../domain/defined.ts";
-import { findNameByLogin, nameAuthor } from "../../../http/person-names.ts";
-import type { LogFileLine } from "../../../runtime/log-line.ts";
+import { defined } from "#domain/defined.ts";
+import { findNameByLogin, nameAuthor } from "#http/person-names.ts";
+import type { LogFileLine } from "#runtime/logs/log-line.ts";
 import {
   type SecurityEventKind,
   securityEventKinds,
   securityProofs,
   securityWays,
-} from "../../../runtime/security-events.ts";
-import { formatWhen } from "../../../words/format.ts";
-import { fill, type Language, say } from "../../../words/say.ts";
+} from "#runtime/logs/security-events.ts";
+import { formatWhen } from "#words/format.ts";
+import { toFullLanguage } from "#words/languages.ts";
+import { fill, type Language, say } from "#words/say.ts";
 import type { AuditEntry } from "../routes/audit.ts";
 import type { ReportsContext } from "../service.ts";
 import { findText } from "./names.ts";
-import { toFullLanguage } from "../../../words/languages.ts";
 
 type Sources = Pick<ReportsContext, "accounting" | "zone" | "routes">;
 type Facts = LogFileLine["facts"];

@@ -1,12 +1,12 @@
 // Serves the accounting entries of a closed month: their totals, and their files.
 import { Readable } from "node:stream";
-import type { Core } from "../../../core.ts";
-import { accountRoles, type BookkeepingSettings } from "../../../domain/money/bookkeeping.ts";
-import type { JournalMonth, JournalYear } from "../../../domain/money/journal-entries.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import type { FileAnswer } from "../../../http/handler.ts";
-import { inTurns, mapInTurns } from "../../../runtime/event-loop.ts";
+import type { Core } from "#core.ts";
+import { accountRoles, type BookkeepingSettings } from "#domain/money/bookkeeping.ts";
+import type { JournalMonth, JournalYear } from "#domain/money/journal-entries.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
 import type { EntriesFileChoice, EntriesSummary } from "../routes/bookkeeping.ts";
 import { csvFormat, type EntryFormat, fecFormat, isFecAccount } from "./file-formats.ts";
 import { type FileLine, toFileLine } from "./file-line.ts";

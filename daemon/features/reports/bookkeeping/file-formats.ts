@@ -1,10 +1,10 @@
 // Writes accounting entries as CSV, or as a French "fichier des écritures comptables" (FEC) by article A47 A-1 of
 // the Livre des procédures fiscales.
-import { lastDayOfMonth } from "../../../domain/money/closed-month.ts";
-import type { JournalMonth } from "../../../domain/money/journal-entries.ts";
-import { currencyUnit } from "../../../domain/money/money.ts";
-import { neutralizeFormula, escapeCsvCell } from "../../../runtime/sheets/csv-cell.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { lastDayOfMonth } from "#domain/money/closed-month.ts";
+import type { JournalMonth } from "#domain/money/journal-entries.ts";
+import { currencyUnit } from "#domain/money/money.ts";
+import { escapeCsvCell, neutralizeFormula } from "#runtime/sheets/csv-cell.ts";
+import { type Language, say } from "#words/index.ts";
 import { formatCsvHeader, joinCsvCells } from "../csv.ts";
 import { reportMediaTypes } from "../files.ts";
 import { type FileLine, withDecimalSign } from "./file-line.ts";

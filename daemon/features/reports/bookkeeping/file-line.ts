@@ -1,9 +1,9 @@
 // Gives a line of an accounting entry its account number, dates and labels. Nothing here depends on the reader,
 // the box or the system's locales.
-import { accountRoles } from "../../../domain/money/bookkeeping.ts";
-import { lastDayOfMonth } from "../../../domain/money/closed-month.ts";
-import type { EntryLine, JournalMonth } from "../../../domain/money/journal-entries.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { accountRoles } from "#domain/money/bookkeeping.ts";
+import { lastDayOfMonth } from "#domain/money/closed-month.ts";
+import type { EntryLine, JournalMonth } from "#domain/money/journal-entries.ts";
+import { type Language, say } from "#words/index.ts";
 
 export interface FileLine {
   readonly journal: string;

@@ -1,9 +1,9 @@
 // Shows and changes the settings of the bookkeeper's journal.
-import type { Core } from "../../../core.ts";
-import { presetAccounts, type SavedBookkeeping } from "../../../domain/money/bookkeeping.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { type Language, type FullLanguage, toFullLanguage } from "../../../words/index.ts";
+import type { Core } from "#core.ts";
+import { presetAccounts, type SavedBookkeeping } from "#domain/money/bookkeeping.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type FullLanguage, type Language, toFullLanguage } from "#words/index.ts";
 import type { BookkeepingChange, BookkeepingView } from "../routes/bookkeeping.ts";
 
 const presets = { french: presetAccounts("french"), general: presetAccounts("general") };

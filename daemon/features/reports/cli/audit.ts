@@ -1,16 +1,8 @@
 // The `audit` commands: who changed what, and who tried to get in.
 import { extname } from "node:path";
-import {
-  type Arguments,
-  choice,
-  command,
-  type Context,
-  noun,
-  type Output,
-  text,
-} from "../../../cli/declare.ts";
-import { auditThings } from "../../../domain/reports/audit-acts.ts";
-import { formatWhen } from "../../../words/format.ts";
+import { type Arguments, type Context, choice, command, noun, type Output, text } from "#cli/declare.ts";
+import { auditThings } from "#domain/reports/audit-acts.ts";
+import { formatWhen } from "#words/format.ts";
 
 const filterOptions = {
   from: text("cli.option.from-day"),

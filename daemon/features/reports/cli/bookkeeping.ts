@@ -1,16 +1,7 @@
 // The command `month accounts`, which shows or sets the journal code and the account numbers.
-import {
-  choice,
-  command,
-  type Context,
-  type Lines,
-  numeric,
-  text,
-  texts,
-  usageError,
-} from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type AccountRole, accountRoles, chartNames } from "../../../domain/money/bookkeeping.ts";
+import { type Context, choice, command, type Lines, numeric, text, texts, usageError } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountRole, accountRoles, chartNames } from "#domain/money/bookkeeping.ts";
 import type { BookkeepingView } from "../routes/bookkeeping.ts";
 
 export const accountsCommand = command("accounts", {

@@ -1,9 +1,9 @@
 // The `month` commands: close a month, and get its statements, its journal and its accounting entries.
 import { extname } from "node:path";
-import { command, type Context, flag, type Lines, noun, text, usageError } from "../../../cli/declare.ts";
-import { monthPattern } from "../../../domain/money/closed-month.ts";
-import { reportFormats } from "../../../domain/reports/report.ts";
-import { formatMonth } from "../../../words/format.ts";
+import { type Context, command, flag, type Lines, noun, text, usageError } from "#cli/declare.ts";
+import { monthPattern } from "#domain/money/closed-month.ts";
+import { reportFormats } from "#domain/reports/report.ts";
+import { formatMonth } from "#words/format.ts";
 import type { EntriesFileChoice } from "../routes/bookkeeping.ts";
 import type { BudgetStatementsView } from "../routes/budget-statements.ts";
 import { accountsCommand } from "./bookkeeping.ts";

@@ -1,8 +1,8 @@
 // Routes for auditors: who changed what, and who tried to get in.
 import { z } from "zod";
-import { auditThings } from "../../../domain/reports/audit-acts.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { count, time } from "../../../http/schemas/shapes.ts";
+import { auditThings } from "#domain/reports/audit-acts.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { count, time } from "#http/schemas/shapes.ts";
 
 export const auditFormats = ["csv", "xlsx"] as const;
 const name = z.string().trim().min(1).max(200);
@@ -64,7 +64,7 @@ const auditEntry = z
     details: z.array(z.string()),
     /** For a sign-in or a try: the client's address. */
     address: z.string().exactOptional(),
-    /** Marks a wrong try, a lock or a refusal. */
+    /** Marks a failed attempt, a lock or a refusal. */
     failed: z.literal(true).exactOptional(),
   })
   .meta({ id: "AuditEntry" });

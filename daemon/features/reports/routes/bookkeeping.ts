@@ -1,9 +1,9 @@
 // The bookkeeper's journal: its settings, and the entries of closed months.
 import { z } from "zod";
-import { accountRoles, chartNames } from "../../../domain/money/bookkeeping.ts";
-import { monthPattern } from "../../../domain/money/closed-month.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { moneyOut, version } from "../../../http/schemas/shapes.ts";
+import { accountRoles, chartNames } from "#domain/money/bookkeeping.ts";
+import { monthPattern } from "#domain/money/closed-month.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { moneyOut, version } from "#http/schemas/shapes.ts";
 
 const role = z.enum(accountRoles);
 const accountNumber = z

@@ -1,10 +1,10 @@
 // Closed months: a numbered statement for each budget, and one journal file.
 import { z } from "zod";
-import { monthPattern } from "../../../domain/money/closed-month.ts";
-import { budgetKinds } from "../../../domain/limits/purse.ts";
-import { reportFormats } from "../../../domain/reports/report.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { budgetKinds } from "#domain/limits/purse.ts";
+import { monthPattern } from "#domain/money/closed-month.ts";
+import { reportFormats } from "#domain/reports/report.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { moneyOut, time } from "#http/schemas/shapes.ts";
 
 export const journalFormats = ["csv", "xlsx"] as const;
 

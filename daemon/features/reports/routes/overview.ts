@@ -1,7 +1,7 @@
 // Routes for the pages and money of the last days, and for the month's cost on the console's home page.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { count, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const day = z
   .object({

@@ -1,9 +1,9 @@
 // Routes for report files that are generated in the background. The user keeps working, and downloads the
 // file when it is ready.
 import { z } from "zod";
-import { reportFormats, reportNames } from "../../../domain/reports/report.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
+import { reportFormats, reportNames } from "#domain/reports/report.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 import { reportQuery } from "./reports.ts";
 
 const params = z.object({ file: z.string().max(100) });

@@ -1,9 +1,9 @@
 // Routes for reports that are mailed at the end of each day, week or month.
 import { z } from "zod";
-import { mailedReports, reportFormats } from "../../../domain/reports/report.ts";
-import { mailedRoles, mailSpans } from "../../../domain/reports/report-mail.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done } from "../../../http/schemas/shapes.ts";
+import { mailedReports, reportFormats } from "#domain/reports/report.ts";
+import { mailedRoles, mailSpans } from "#domain/reports/report-mail.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done } from "#http/schemas/shapes.ts";
 
 const maxRecipients = 50;
 

@@ -1,12 +1,12 @@
 // Reports: the pages and money of a period, by department, user, printer, activity, group or kind.
 import { z } from "zod";
-import { alertCauses } from "../../../domain/reports/alert.ts";
-import { deviceReports, reportFormats, reportKeys, reportNames } from "../../../domain/reports/report.ts";
-import type { Permission } from "../../../domain/access/role-permissions.ts";
-import { savingFilters } from "../../../domain/reports/saving.ts";
-import { defineRoutes, type PathParams } from "../../../http/route.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import { alertCauses } from "#domain/reports/alert.ts";
+import { deviceReports, reportFormats, reportKeys, reportNames } from "#domain/reports/report.ts";
+import { savingFilters } from "#domain/reports/saving.ts";
+import { defineRoutes, type PathParams } from "#http/route.ts";
 
-export type { ReportName } from "../../../domain/reports/report.ts";
+export type { ReportName } from "#domain/reports/report.ts";
 
 const params = z.object({ report: z.enum(reportNames) });
 const name = z.string().max(200);

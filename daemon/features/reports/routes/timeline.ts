@@ -1,8 +1,8 @@
 // Route for a user's timeline of jobs and money, which helps support staff see why the user could not print.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, printerName, typedLogin } from "../../../http/schemas/shapes.ts";
-import { timelineEntry, timelineState } from "../../../http/schemas/timeline.ts";
+import { defineRoutes } from "#http/route.ts";
+import { count, printerName, typedLogin } from "#http/schemas/shapes.ts";
+import { timelineEntry, timelineState } from "#http/schemas/timeline.ts";
 
 const nonNegativeInt = z.coerce.number().int().min(0);
 

@@ -1,27 +1,27 @@
 // Closes a month, and finds the statements that a reader may see.
-import type { Core } from "../../../core.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
 import {
   type BudgetStatement,
   type ClosedMonth,
   type ClosedMonthQuery,
+  divideBudgets,
   nextMonth,
   previousMonth,
   sumStatementLines,
-  divideBudgets,
-} from "../../../domain/money/closed-month.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { budgetAccount } from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { dayAt, findDayStart } from "../../../runtime/days.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import type { Language } from "../../../words/index.ts";
+} from "#domain/money/closed-month.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { bookRefills } from "#features/who-may-what/index.ts";
+import { dayAt, findDayStart } from "#runtime/days.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import type { Language } from "#words/index.ts";
 import type { ReportSources } from "../report-sources.ts";
 import type { BudgetStatementsView, BudgetStatementView } from "../routes/budget-statements.ts";
 import { listSilentBoxes } from "../silent-boxes.ts";
 import { getReportSiteName } from "../site-name.ts";
-import { bookRefills } from "../../who-may-what/index.ts";
 
 /** With `head`, only the budgets of the departments and activities that this person manages are read. */
 export interface AsHead {

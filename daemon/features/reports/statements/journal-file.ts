@@ -1,13 +1,13 @@
 // Writes the journal of a closed month: for each sum of a statement one debit and one credit, by budget code.
 import { Readable } from "node:stream";
-import type { Core } from "../../../core.ts";
-import { type BudgetStatement, lastDayOfMonth } from "../../../domain/money/closed-month.ts";
-import { budgetAccount } from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { FileAnswer } from "../../../http/handler.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { type Language, say } from "../../../words/index.ts";
+import type { Core } from "#core.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import { type BudgetStatement, lastDayOfMonth } from "#domain/money/closed-month.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { type Language, say } from "#words/index.ts";
 import { formatCsvHeader, formatCsvRows } from "../csv.ts";
 import { reportMediaTypes } from "../files.ts";
 import type { journalFormats } from "../routes/budget-statements.ts";

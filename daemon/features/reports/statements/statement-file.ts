@@ -1,5 +1,5 @@
 // Writes a budget's statement as a PDF, CSV or XLSX file.
-import type { Core } from "../../../core.ts";
+import type { Core } from "#core.ts";
 import {
   type BudgetStatement,
   type BudgetStatementLine,
@@ -7,14 +7,14 @@ import {
   lastDayOfMonth,
   monthOfStatement,
   monthPattern,
-} from "../../../domain/money/closed-month.ts";
-import { isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
-import type { ReportFormat } from "../../../domain/reports/report.ts";
-import type { FileAnswer } from "../../../http/handler.ts";
-import { findNameByLogin } from "../../../http/person-names.ts";
-import { toFileName } from "../../../words/file-name.ts";
-import { formatDate, formatMonth } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/index.ts";
+} from "#domain/money/closed-month.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import type { ReportFormat } from "#domain/reports/report.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { findNameByLogin } from "#http/person-names.ts";
+import { toFileName } from "#words/file-name.ts";
+import { formatDate, formatMonth } from "#words/format.ts";
+import { type Language, say } from "#words/index.ts";
 import { reportMediaTypes, streamReportFile } from "../files.ts";
 import type { ReportTable } from "../table.ts";
 import { type AsHead, findClosedMonth } from "./closed-months.ts";

@@ -1,5 +1,5 @@
 // English sentences for the acts in `daemon/domain/reports/audit-acts.ts`. An act without one does not compile.
-import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
 
 export const auditActs = {
   "audit.act.user added": "{by} added {subject}.",

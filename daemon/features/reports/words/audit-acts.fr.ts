@@ -1,5 +1,5 @@
 // French sentences for the acts in `daemon/domain/reports/audit-acts.ts`.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { auditActs as english } from "./audit-acts.en.ts";
 
 export const auditActs: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for who changed what, and who tried to get in.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { audit as english } from "./audit.en.ts";
 
 export const audit: Translation<typeof english> = {

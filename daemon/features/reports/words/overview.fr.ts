@@ -1,6 +1,6 @@
 // French texts for the console's home page: tasks, the month's cost, and printers.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { overview as english } from "./overview.en.ts";
 
 export const overview: Translation<typeof english> = {

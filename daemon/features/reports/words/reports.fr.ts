@@ -1,6 +1,6 @@
 // French texts for reports.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { reports as english } from "./reports.en.ts";
 
 export const reports: Translation<typeof english> = {

@@ -1,8 +1,8 @@
 // The process that joins the files of a split scan, in the sandbox. They come on stdin, and the PDF goes to stdout.
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
-import { sniffFormat } from "../../../printing/documents/format-detection.ts";
-import type { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
+import type { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
 import { holdWhole, wrapInPdf } from "./pictures.ts";
 import type { JoinTask } from "./protocol.ts";
 import { openScan } from "./scanned-pages.ts";

@@ -1,13 +1,7 @@
 // Decides whether a scan may call itself PDF/A-2b (ISO 19005-2). This is no validator: it knows the little that
 // scanners use to put grey and RGB pictures on pages, and says no to everything else.
-import type { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
-import {
-  isArray,
-  isDict,
-  isName,
-  isRef,
-  type PdfValue,
-} from "../../../printing/documents/inspect/pdf-syntax.ts";
+import type { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
+import { isArray, isDict, isName, isRef, type PdfValue } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 import { catalogOf, dictOf, itemsOf, readContent, type ScannedPage } from "./scanned-pages.ts";
 
 /** Judges a value, which may be a reference. */

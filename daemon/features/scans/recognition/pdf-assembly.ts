@@ -1,7 +1,7 @@
 // Assembles a PDF from new objects and from objects of other PDFs, whose streams are copied byte for byte. The
 // file's layout is the strict one of PDF/A (ISO 19005-2 §6.1).
 import { createHash } from "node:crypto";
-import type { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
+import type { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
 import {
   isArray,
   isDict,
@@ -11,7 +11,7 @@ import {
   type PdfRef,
   type PdfValue,
   serializePdfValue,
-} from "../../../printing/documents/inspect/pdf-syntax.ts";
+} from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 
 interface PdfObject {
   readonly value: PdfValue;

@@ -1,17 +1,17 @@
 // Puts the pictures of a scan into a PDF, without changing a pixel.
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { maxRecognizedBytes, maxRecognizedPages } from "../../../domain/jobs/scan-recognition.ts";
-import { type PicturePage, writePicturesPdf } from "../../../printing/documents/convert/pictures-pdf.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { maxRecognizedBytes, maxRecognizedPages } from "#domain/jobs/scans/scan-recognition.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type PicturePage, writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
 import {
   firstTagValue,
   readTiffPages,
   type TiffPage,
   tiffTags,
-} from "../../../printing/documents/convert/tiff-pages.ts";
-import { convertTiffToPdf, placeOnPage } from "../../../printing/documents/convert/tiff-pdf.ts";
-import { type HeldDocument, holdDocument } from "../../../printing/documents/inspect/held-document.ts";
-import { scratchFolder } from "../../../runtime/sandbox.ts";
+} from "#printing/documents/convert/pictures/tiff-pages.ts";
+import { convertTiffToPdf, placeOnPage } from "#printing/documents/convert/pictures/tiff-pdf.ts";
+import { type HeldDocument, holdDocument } from "#printing/documents/inspect/held-document.ts";
+import { scratchFolder } from "#runtime/sandbox.ts";
 import { toPicturePage } from "../scan-pdf.ts";
 import { programLimits } from "./programs.ts";
 import { NotRecognized, type PictureTools } from "./protocol.ts";

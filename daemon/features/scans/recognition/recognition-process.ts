@@ -10,8 +10,10 @@ import {
   maxRecognizedBytes,
   maxRecognizedPages,
   recognitionFailures,
-} from "../../../domain/jobs/scan-recognition.ts";
-import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
+} from "#domain/jobs/scans/scan-recognition.ts";
+import { estimateScanWork } from "#printing/documents/memory-needs.ts";
+import { packagesFolder, productFolder } from "#runtime/installation.ts";
+import { memoryQueue } from "#runtime/memory-queue.ts";
 import {
   findProgram,
   findSandbox,
@@ -21,7 +23,7 @@ import {
   type Sandbox,
   scratchFolder,
   startConfined,
-} from "../../../runtime/sandbox.ts";
+} from "#runtime/sandbox.ts";
 import type {
   JoinTask,
   RecognitionOptions,
@@ -29,8 +31,6 @@ import type {
   RecognitionTask,
   RecognitionTools,
 } from "./protocol.ts";
-import { memoryTurns } from "../../../runtime/memory-turns.ts";
-import { estimateScanWork } from "../../../printing/documents/memory-needs.ts";
 
 export interface RecognitionRequest {
   readonly options: RecognitionOptions;
@@ -153,7 +153,7 @@ async function recognize(
 export function joinScanFiles(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {
   const bytes = estimateScanWork(files.reduce((sum, { length }) => sum + length, 0));
   // The copier waits for its answer, and the time that it allows also runs before the turn.
-  return memoryTurns.run({ bytes, urgency: "printer", signal }, (turn) => joinInSandbox(files, turn));
+  return memoryQueue.run({ bytes, urgency: "printer", signal }, (turn) => joinInSandbox(files, turn));
 }
 
 async function joinInSandbox(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {

@@ -1,8 +1,8 @@
 // Opens the PDF of a scan, and lists its pages with what they inherit from the page tree.
-import { maxRecognizedPages } from "../../../domain/jobs/scan-recognition.ts";
-import type { PageBox } from "../../../printing/documents/inspect/pdf-annotations.ts";
-import { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
-import { findVisibleBox } from "../../../printing/documents/inspect/pdf-pages.ts";
+import { maxRecognizedPages } from "#domain/jobs/scans/scan-recognition.ts";
+import type { PageBox } from "#printing/documents/inspect/pdf/pdf-annotations.ts";
+import { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
+import { findVisibleBox } from "#printing/documents/inspect/pdf/pdf-pages.ts";
 import {
   type ByteSource,
   isArray,
@@ -14,7 +14,7 @@ import {
   type PdfRef,
   PdfTooLarge,
   type PdfValue,
-} from "../../../printing/documents/inspect/pdf-syntax.ts";
+} from "#printing/documents/inspect/pdf/pdf-syntax.ts";
 import { NotRecognized } from "./protocol.ts";
 
 export interface ScannedPage {

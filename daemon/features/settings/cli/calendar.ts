@@ -1,10 +1,10 @@
 // The options of `quoin establishment` that set the calendar and the opening hours, and the lines that show them.
-import type { Context } from "../../../cli/context.ts";
-import { choice, text, usageError } from "../../../cli/declare.ts";
-import { dateAt, type Period } from "../../../domain/calendar.ts";
-import { holidayRegions } from "../../../domain/closures.ts";
-import { defined } from "../../../domain/defined.ts";
-import { describeCalendar, formatHoursOn, formatWeekday, weekdays } from "../../../words/calendar.ts";
+import type { Context } from "#cli/context.ts";
+import { choice, text, usageError } from "#cli/declare.ts";
+import { dateAt, type Period } from "#domain/calendar.ts";
+import { holidayRegions } from "#domain/closures.ts";
+import { defined } from "#domain/defined.ts";
+import { describeCalendar, formatHoursOn, formatWeekday, weekdays } from "#words/calendar.ts";
 import type { CalendarView } from "../routes/calendar.ts";
 
 const splitList = (typed: string): string[] => typed.split(",").flatMap((part) => part.trim() || []);

@@ -1,7 +1,7 @@
 // The `settings` command: lists and changes the settings of the site and of any box.
 import { text as readText } from "node:stream/consumers";
-import { command, type Context, type Lines, noun, text, usageError } from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
+import { type Context, command, type Lines, noun, text, usageError } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import type { SettingsView } from "../routes/settings.ts";
 
 const options = { of: text("cli.option.settings-of") };

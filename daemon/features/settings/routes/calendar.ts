@@ -1,9 +1,9 @@
 // The fields of the establishment's routes that hold its calendar and its opening hours.
 import { z } from "zod";
-import { maxClosures, maxTerms } from "../../../domain/boxes/place-calendar.ts";
-import { holidayRegions } from "../../../domain/closures.ts";
-import { note } from "../../../http/route.ts";
-import { hours } from "../../../http/schemas/hours.ts";
+import { maxClosures, maxTerms } from "#domain/boxes/place-calendar.ts";
+import { holidayRegions } from "#domain/closures.ts";
+import { note } from "#http/route.ts";
+import { hours } from "#http/schemas/hours.ts";
 
 const day = z.string().max(10);
 const unitName = z.string().trim().min(1).max(100);

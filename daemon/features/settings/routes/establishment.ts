@@ -1,13 +1,13 @@
 // Routes for the establishment's name, logo and description.
 import { z } from "zod";
-import { maxEstablishmentNameLength, maxLogoUploadBytes } from "../../../domain/boxes/establishment.ts";
-import { placeKinds, tabTopics } from "../../../domain/boxes/place-kind.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { version } from "../../../http/schemas/shapes.ts";
-import { allLanguages } from "../../../words/index.ts";
-import { placeNetworks } from "../../network/routes.ts";
+import { maxEstablishmentNameLength, maxLogoUploadBytes } from "#domain/boxes/establishment.ts";
+import { placeKinds, tabTopics } from "#domain/boxes/place-kind.ts";
+import { officePapers, regions } from "#domain/boxes/region.ts";
+import { placeNetworks } from "#features/network/routes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { version } from "#http/schemas/shapes.ts";
+import { allLanguages } from "#words/index.ts";
 import { calendarChange, calendarView } from "./calendar.ts";
-import { officePapers, regions } from "../../../domain/boxes/region.ts";
 
 const line = z
   .string()

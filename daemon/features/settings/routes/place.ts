@@ -1,6 +1,6 @@
 // The site of a box: its language, its currency, its time zone.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { whenClosed } from "./calendar.ts";
 
 const placeView = z

@@ -1,8 +1,8 @@
 // Routes for the settings. Each setting describes itself, so the console builds its form from the same
 // data that scripts use.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { byName, maxSettingsBodyBytes, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { byName, maxSettingsBodyBytes, time } from "#http/schemas/shapes.ts";
 
 /** Length limit of a value, enough for the longest list of terminals. */
 const maxValueLength = 500_000;
@@ -101,7 +101,7 @@ export const settingsRoutes = defineRoutes("settings", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "conditional",
+    reauthentication: "conditional",
     approval: "never",
     repeat: "runs-again",
     maxBodyBytes: maxSettingsBodyBytes,
@@ -124,7 +124,7 @@ export const settingsRoutes = defineRoutes("settings", {
     },
     who: "operator",
     permission: "settings.change",
-    freshProof: "conditional",
+    reauthentication: "conditional",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ setting: z.string().max(100), box }),

@@ -1,5 +1,5 @@
 // French texts for the place's calendar and opening hours.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { calendar as english } from "./calendar.en.ts";
 
 export const calendar: Translation<typeof english> = {

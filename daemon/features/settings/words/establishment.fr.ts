@@ -1,5 +1,5 @@
 // French texts for the establishment's name and logo.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { establishment as english } from "./establishment.en.ts";
 
 export const establishment: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for the kinds of place, their presets and their languages.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { placeKinds as english } from "./place-kinds.en.ts";
 
 export const placeKinds: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for the groups of settings, and for the places that the search finds.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { settingPlaces as english } from "./setting-places.en.ts";
 
 export const settingPlaces: Translation<typeof english> = {

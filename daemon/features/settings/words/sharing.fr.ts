@@ -1,6 +1,6 @@
 // French texts about the settings that the boxes share.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { sharing as english } from "./sharing.en.ts";
 
 export const sharing: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts that one kind of place words differently. There, pages show `KEY@KIND` instead of `KEY`.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { vocabularies as english } from "./vocabularies.en.ts";
 
 export const vocabularies: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // The `library` command, which sets up and tests the library system.
-import { command, noun, text, textFile, usageError } from "../../../cli/declare.ts";
-import { promptLine } from "../../../cli/input.ts";
+import { command, noun, text, textFile, usageError } from "#cli/declare.ts";
+import { promptLine } from "#cli/input.ts";
 
 const blocks = new Map([
   ["lost", "stopLost"],

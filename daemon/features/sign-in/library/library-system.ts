@@ -1,10 +1,11 @@
 // Asks the library system about a patron, and brings the patron's account up to date with its answer.
-import { type Config, parseLibraryUrl, sipFieldPattern } from "../../../../config/index.ts";
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import { ConnectionError, type ConnectionFailure } from "../../../domain/boxes/connection-failure.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
+
+import type { Accounting } from "#accounting.ts";
+import { type Config, parseLibraryUrl, sipFieldPattern } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { ConnectionError, type ConnectionFailure } from "#domain/boxes/connection-failure.ts";
+import { dateAt } from "#domain/calendar.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import {
   holdsFacts,
   isBarcode,
@@ -12,11 +13,11 @@ import {
   joinDigitGroups,
   type PatronFacts,
   patronOf,
-} from "../../../domain/people/patron.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+} from "#domain/people/patron.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { Fault } from "#runtime/faults.ts";
 import type { CloudAccountParts } from "../providers/cloud-accounts.ts";
 import { type Charset, listOtherCharsets } from "./sip-charsets.ts";
 import { type ConnectionParts, type Conversation, isMisunderstood, talkToLibrary } from "./sip-connection.ts";
@@ -174,7 +175,7 @@ export class LibrarySystem implements Library {
     if (answer.isPinRight === undefined) throw new LibraryError("pin-unchecked");
     if (!answer.isPinRight) return "wrong";
     if (isRemembered) return answer;
-    // Some systems call any PIN right. Others count wrong tries, so this is tried only once for each PIN.
+    // Some systems call any PIN right. Others count failed attempts, so this is tried only once for each PIN.
     const madeUp = await askWith(Array.from(random.bytes(10), (byte) => byte % 10).join(""));
     return madeUp.isPinRight ? "any-pin" : answer;
   }

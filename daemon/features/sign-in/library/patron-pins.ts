@@ -1,10 +1,10 @@
 // Checks a patron's PIN at the library system, and against the remembered one while that system is down.
-import type { Config } from "../../../../config/index.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import { isBarcode, patronOf, refuseIfBlocked } from "../../../domain/people/patron.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hourMs } from "../../../domain/time-units.ts";
+import type { Config } from "#config/index.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { isBarcode, patronOf, refuseIfBlocked } from "#domain/people/patron.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { hourMs } from "#domain/time-units.ts";
 import type { DirectoryPasswords } from "../directory-passwords.ts";
 import type { Library } from "./library-system.ts";
 

@@ -1,9 +1,10 @@
 // Lets an observer ask the library system through a voter. Only voters have its password, and may make accounts.
-import { type CallServer, callVoters, readJson, type Voters } from "../../../boxes/voter-calls.ts";
+
 import { z } from "zod";
-import type { Core } from "../../../core.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { waitAtMost } from "../../../runtime/clock.ts";
+import { type CallServer, callVoters, readJson, type Voters } from "#boxes/voters/voter-calls.ts";
+import type { Core } from "#core.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { waitAtMost } from "#runtime/clock.ts";
 import type { Library, LibraryTrial, PatronVerdict } from "./library-system.ts";
 import { libraryTimeoutMs } from "./sip-connection.ts";
 
@@ -20,7 +21,7 @@ const question = z.object({
   isRemembered: z.boolean().exactOptional(),
 });
 
-/** The observer counts the wrong tries, as it does for the passwords of a directory. */
+/** The observer counts the failed attempts, as it does for the passwords of a directory. */
 export function serveLibrary(peers: CallServer, library: Library): void {
   peers.serve(checkPath, async ({ body }) => {
     const asked = question.safeParse(await readJson(body)).data;

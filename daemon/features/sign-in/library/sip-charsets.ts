@@ -1,6 +1,6 @@
 // The character sets of library systems. No SIP2 message names one, so each answer has to show its own. Pure.
 import { isUtf8 } from "node:buffer";
-import { decodeAs } from "../../../runtime/text.ts";
+import { decodeAs } from "#runtime/text.ts";
 
 /** Koha's Latin-1 is read as the first. The second is the protocol's own, and FOLIO's. */
 const byteCharsets = ["windows-1252", "cp850"] as const;

@@ -1,11 +1,11 @@
 // Holds one short conversation with a library system. No connection is reused, so a late answer reaches nobody else.
 import { connect, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
-import { type Config, type LibraryServer, parseClientCertificate } from "../../../../config/index.ts";
-import { ConnectionError, classifyConnectionError } from "../../../domain/boxes/connection-failure.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
-import { loadSiteAuthorities } from "../../../runtime/outgoing/site-authorities.ts";
+import { type Config, type LibraryServer, parseClientCertificate } from "#config/index.ts";
+import { ConnectionError, classifyConnectionError } from "#domain/boxes/connection-failure.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import { loadSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
 import { type Charset, encodeAs } from "./sip-charsets.ts";
 import { addChecksum, LibraryError, loginRequest, statusRequest } from "./sip-messages.ts";
 

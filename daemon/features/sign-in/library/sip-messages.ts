@@ -1,5 +1,5 @@
 // Writes the SIP2 requests that the box sends, and reads their answers. Pure.
-import { decodeAs } from "../../../runtime/text.ts";
+import { decodeAs } from "#runtime/text.ts";
 import { type Charset, listCharsets } from "./sip-charsets.ts";
 
 /** The library system was reached, but is of no use. */

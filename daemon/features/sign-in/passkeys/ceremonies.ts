@@ -1,13 +1,13 @@
-// The steps in which a browser adds a passkey, signs in with one, or gives a fresh proof with one.
-import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { defined } from "../../../domain/defined.ts";
-import { maxPasskeysPerUser, type Passkey } from "../../../domain/access/passkey.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Browser } from "../../../http/cookies-and-csrf.ts";
-import { passkeysFrom } from "../../../state/feature-levels.ts";
+// The steps in which a browser adds a passkey, signs in with one, or re-authenticates with one.
+import type { Core } from "#core.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { maxPasskeysPerUser, type Passkey } from "#domain/access/passkey.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import { passkeysFrom } from "#state/feature-levels.ts";
 import type {
   Assertion,
   Attestation,
@@ -100,7 +100,7 @@ export function beginProof(context: SignInContext, call: SignedIn): RequestOptio
   return options ?? refuse("passkey-unknown");
 }
 
-/** Records a fresh proof for the session if the passkey's signature is right and its device verified the user. */
+/** Records re-authentication for the session if the passkey's signature is right and its device verified the user. */
 export async function proveByPasskey(
   context: SignInContext,
   call: SignedIn,

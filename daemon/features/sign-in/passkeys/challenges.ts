@@ -1,11 +1,12 @@
 // Makes and checks the challenges that passkeys sign. A challenge carries its own time and keyed hash, so a
 // voting box can check one that an observer made, and asking for one stores nothing.
-import type { UserId } from "../../../domain/ids.ts";
-import { challengeRememberedMs, challengeValidMs } from "../../../domain/access/passkey.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Random } from "../../../runtime/random.ts";
-import { isSameSecret } from "../../../runtime/same-secret.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+
+import { challengeRememberedMs, challengeValidMs } from "#domain/access/passkey.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { Random } from "#runtime/random.ts";
 
 /** What a challenge is good for, and nothing else. */
 export interface Ceremony {

@@ -1,8 +1,8 @@
 // A passkey as the second step of a sign-in. Its challenge goes only to a browser that has passed the first.
-import type { Core } from "../../../core.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Browser } from "../../../http/cookies-and-csrf.ts";
+import type { Core } from "#core.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { Assertion } from "../routes/passkey-shapes.ts";
 import type { SessionService } from "../service.ts";
 import { findTrustedOrigin } from "./trusted-origin.ts";

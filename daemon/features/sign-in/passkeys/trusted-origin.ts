@@ -1,7 +1,7 @@
 // Decides at which addresses passkeys work. A request only chooses among the box's configured names.
 import { isIP } from "node:net";
-import type { Browser } from "../../../http/cookies-and-csrf.ts";
-import { publicAddressOf } from "../../network/index.ts";
+import { publicAddressOf } from "#features/network/index.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { SignInContext } from "../service.ts";
 
 export type NamedBox = Pick<SignInContext, "accounting" | "config" | "certificates" | "addresses">;

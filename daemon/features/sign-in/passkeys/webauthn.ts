@@ -1,8 +1,9 @@
 // Builds the options for a browser's WebAuthn calls, and verifies what it sends back. The library is loaded at
 // the first verification, since most boxes never need it.
-import type { UserId } from "../../../domain/ids.ts";
-import { challengeValidMs, type Passkey, type PasskeyUse } from "../../../domain/access/passkey.ts";
-import type { User } from "../../../domain/people/user.ts";
+
+import { challengeValidMs, type Passkey, type PasskeyUse } from "#domain/access/passkey.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
 import type { Assertion, Attestation, CreationOptions, RequestOptions } from "../routes/passkey-shapes.ts";
 import { type Ceremony, type ChallengeParts, Challenges } from "./challenges.ts";
 

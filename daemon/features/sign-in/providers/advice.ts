@@ -1,15 +1,12 @@
 // Works out what a trial tells the administrator to change, at the provider or here.
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import { findOutsiderSign, isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { findOutsiderSign, isGoogleSignIn } from "#domain/access/provider-fence.ts";
+import { classifyConnectionError, formatConnectionFailure } from "#domain/boxes/connection-failure.ts";
+import type { Language } from "#words/index.ts";
+import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { Advice } from "./advice-codes.ts";
 import { hasTooManyGroups, readMemberships, valuesOf } from "./attributes.ts";
 import { type ProvenPerson, type SignInCallback, SignInRejected } from "./protocol.ts";
-import {
-  classifyConnectionError,
-  formatConnectionFailure,
-} from "../../../domain/boxes/connection-failure.ts";
-import { describeFeatureProblem } from "../../../words/connection-failure.ts";
-import type { Language } from "../../../words/index.ts";
 
 const maxValueLength = 300;
 /** Providers give times in whole seconds. */

@@ -1,8 +1,9 @@
 // Reads what a sign-in service says about a person: attributes by their usual names, groups and department.
-import { defined } from "../../../domain/defined.ts";
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import type { ProviderMemberships } from "../../../state/service-groups.ts";
+
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import type { ProviderMemberships } from "#state/people/service-groups.ts";
 import type { PersonFacts } from "./protocol.ts";
 
 const namesByOid: ReadonlyMap<string, string> = new Map([

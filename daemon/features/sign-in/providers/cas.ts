@@ -1,6 +1,7 @@
 // Sign-in with CAS 3.0: the browser returns with a ticket, which the CAS server validates and maps to a user.
-import { type HttpClient, sendForData } from "../../../runtime/outgoing/http-client.ts";
-import { childNamed, elementsNamed, readXml } from "../../../runtime/xml.ts";
+
+import { childNamed, elementsNamed, readXml } from "#runtime/formats/xml.ts";
+import { type HttpClient, sendForData } from "#runtime/outgoing/http-client.ts";
 import { type ProvenPerson, type SignInProtocol, SignInRejected } from "./protocol.ts";
 
 /**

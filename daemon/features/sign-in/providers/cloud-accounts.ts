@@ -1,10 +1,10 @@
 // Recognises a person who came from Microsoft Entra ID or Google Workspace when they sign in at that cloud. The
 // cloud's id of the account decides, because names and addresses change and are given again.
-import type { Accounting } from "../../../accounting.ts";
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
-import { isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
-import type { User } from "../../../domain/people/user.ts";
+import type { Accounting } from "#accounting.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { isGoogleSignIn } from "#domain/access/provider-fence.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
 import type { ProvenPerson } from "./protocol.ts";
 
 export interface CloudAccountParts {

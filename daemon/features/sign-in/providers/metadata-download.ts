@@ -1,10 +1,11 @@
 // Downloads SAML metadata and reads it while it arrives, in slices between which the box serves others.
-import type { Core } from "../../../core.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { inSlices, yieldToEventLoop } from "../../../runtime/event-loop.ts";
-import { holdHeapGrowth } from "../../../runtime/memory.ts";
-import type { HttpClient, HttpStream } from "../../../runtime/outgoing/http-client.ts";
+import type { Core } from "#core.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { inSlices, yieldToEventLoop } from "#runtime/event-loop.ts";
+import { holdHeapGrowth } from "#runtime/memory.ts";
+import { findBlockPage } from "#runtime/outgoing/block-page.ts";
+import type { HttpClient, HttpStream } from "#runtime/outgoing/http-client.ts";
 import {
   type MetadataChoice,
   type MetadataFailure,
@@ -12,7 +13,6 @@ import {
   readSamlMetadata,
 } from "./metadata-reader.ts";
 import { isSafeAddress } from "./protocol.ts";
-import { findBlockPage } from "../../../runtime/outgoing/block-page.ts";
 
 export type DownloadParts = Pick<Core, "http" | "clock">;
 

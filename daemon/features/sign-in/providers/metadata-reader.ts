@@ -1,10 +1,11 @@
 // Reads one SAML provider from metadata: its own document, or a federation's list of any length.
 import { X509Certificate } from "node:crypto";
-import { defined } from "../../../domain/defined.ts";
-import type { DescribedProvider, MetadataProblem } from "../../../domain/access/identity-provider.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
-import { BadXmlSignature, EnvelopedSignature } from "../../../runtime/signed-xml/enveloped-signature.ts";
+import type { DescribedProvider, MetadataProblem } from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { elementsNamed, type XmlElement } from "#runtime/formats/xml.ts";
+import { BadXmlSignature, EnvelopedSignature } from "#runtime/signed-xml/enveloped-signature.ts";
 import {
   attributeOf,
   buildElement,
@@ -13,8 +14,7 @@ import {
   UnreadableXml,
   type XmlEvent,
   XmlSplitter,
-} from "../../../runtime/signed-xml/events.ts";
-import { elementsNamed, type XmlElement } from "../../../runtime/xml.ts";
+} from "#runtime/signed-xml/events.ts";
 import { isSafeAddress } from "./protocol.ts";
 import { extractSamlCertificates } from "./saml-client.ts";
 

@@ -1,12 +1,12 @@
 // Reads SAML providers' metadata again from its address, so that their keys change by themselves.
-import type { Accounting } from "../../../accounting.ts";
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import type { ProviderName } from "../../../domain/ids.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { hourMs, minuteMs, secondMs } from "../../../domain/time-units.ts";
-import { waitAtMost } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import { runEvery } from "../../../runtime/periodic-tasks.ts";
+import type { Accounting } from "#accounting.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { hourMs, minuteMs, secondMs } from "#domain/time-units.ts";
+import { waitAtMost } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { runEvery } from "#runtime/periodic-tasks.ts";
 import { type DownloadParts, downloadMetadata } from "./metadata-download.ts";
 
 interface RefreshParts extends DownloadParts {

@@ -1,7 +1,7 @@
 // Verifies the signatures of an OpenID provider's tokens, and its logout tokens.
 import type { JWTPayload, JWTVerifyOptions } from "jose";
-import { assertJsonWithinLimits } from "../../../runtime/json-limits.ts";
-import { asFetch, type HttpClient } from "../../../runtime/outgoing/http-client.ts";
+import { assertJsonWithinLimits } from "#runtime/formats/json-limits.ts";
+import { asFetch, type HttpClient } from "#runtime/outgoing/http-client.ts";
 import { isSafeAddress, SignInRejected } from "./protocol.ts";
 
 interface TokenKeys {

@@ -1,10 +1,10 @@
 // Sign-in with OpenID Connect: the browser returns with a code, which the box exchanges for signed claims.
 import type { Configuration, IDToken } from "openid-client";
-import { defined } from "../../../domain/defined.ts";
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import { isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { asFetch, type HttpClient, sendForData } from "../../../runtime/outgoing/http-client.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { isGoogleSignIn } from "#domain/access/provider-fence.ts";
+import { defined } from "#domain/defined.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { asFetch, type HttpClient, sendForData } from "#runtime/outgoing/http-client.ts";
 import { assertTokensWithinLimits, readLogoutToken, verifyToken } from "./oidc-tokens.ts";
 import {
   type EndedSessions,

@@ -1,18 +1,18 @@
 // The key with which the boxes sign SAML requests and decrypt answers. It is in the replicated state, so every box
 // of a cluster has the same.
 import { KeyObject, webcrypto } from "node:crypto";
-import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { SamlKey } from "../../../domain/access/identity-provider.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { type Clock, dateOf } from "../../../runtime/clock.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { federationsFrom } from "../../../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { SamlKey } from "#domain/access/identity-provider.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { type Clock, dateOf } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { federationsFrom } from "#state/feature-levels.ts";
 
 interface KeyParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly secrets: Pick<Secrets, "seal">;
+  readonly secrets: Pick<Secrets, "encrypt">;
   readonly clock: Clock;
 }
 
@@ -54,5 +54,5 @@ async function makeSamlKey({ secrets, clock }: KeyParts): Promise<SamlKey> {
     notAfter: dateOf(clock.now() + validityMs),
   });
   const key = KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" }).toString();
-  return { key: secrets.seal(key), certificate: certificate.toString("pem") };
+  return { key: secrets.encrypt(key), certificate: certificate.toString("pem") };
 }

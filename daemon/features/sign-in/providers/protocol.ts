@@ -1,7 +1,7 @@
 // The interface of the single sign-on protocols: redirecting to an identity provider and verifying its
 // response.
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import type { Advice } from "./advice-codes.ts";
 
 /** The box's URLs that are registered with a provider. */

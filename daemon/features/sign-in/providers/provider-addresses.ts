@@ -1,6 +1,6 @@
 // Lists the addresses that the box itself requests for a sign-in service, as far as its settings tell.
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import { isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { isGoogleSignIn } from "#domain/access/provider-fence.ts";
 
 /** Google and Microsoft serve tokens, keys or users' details from other hosts than their issuer. */
 const googleEndpoints = [

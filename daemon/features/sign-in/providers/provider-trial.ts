@@ -1,14 +1,15 @@
 // Tests a sign-in service without a user: the box makes the requests of a sign-in, with a made-up ticket or code.
-import { type IdentityProvider, isMetadataExpired } from "../../../domain/access/identity-provider.ts";
-import type { Core } from "../../../core.ts";
-import type { Advice } from "./advice-codes.ts";
+
+import { openSecret } from "#access/record-secrets.ts";
+import type { Core } from "#core.ts";
+import { type IdentityProvider, isMetadataExpired } from "#domain/access/identity-provider.ts";
 import { adviseOnFailure } from "./advice.ts";
+import type { Advice } from "./advice-codes.ts";
 import { tryCasServer } from "./cas.ts";
 import { openMetadata } from "./metadata-download.ts";
 import { tryOidcProvider } from "./oidc.ts";
 import { SignInRejected } from "./protocol.ts";
 import { serviceProviderUrls } from "./single-sign-on.ts";
-import { openSecret } from "../../../access/record-secrets.ts";
 
 type TrialParts = Pick<Core, "http" | "clock" | "secrets" | "accounting">;
 

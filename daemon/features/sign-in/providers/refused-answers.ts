@@ -1,6 +1,6 @@
 // Records a sign-in through a sign-in service that did not let anybody in.
-import type { Core } from "../../../core.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
+import type { Core } from "#core.ts";
+import type { Refusal } from "#domain/refusal.ts";
 
 /** Records only the refusal's code, because its other values come from the service's answer. */
 export const recordRefusedAnswer = (

@@ -1,8 +1,8 @@
 // Sets up the SAML library for one request, and verifies a provider's answer with it.
 import type { SAML } from "@node-saml/node-saml";
-import { defined } from "../../../domain/defined.ts";
-import { dateOf, parseTimestamp } from "../../../runtime/clock.ts";
-import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
+import { defined } from "#domain/defined.ts";
+import { dateOf, parseTimestamp } from "#runtime/clock.ts";
+import { childNamed, elementsNamed, readXml, type XmlElement } from "#runtime/formats/xml.ts";
 import { type ProviderRequest, SignInRejected, type SignInRequest } from "./protocol.ts";
 
 export type SamlRequest = Pick<SignInRequest, "provider" | "own" | "state" | "at" | "asksAgain" | "key">;

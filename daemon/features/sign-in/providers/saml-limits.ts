@@ -3,8 +3,8 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { inflateRawSync } from "node:zlib";
-import { defined } from "../../../domain/defined.ts";
-import { findXmlExcess, type XmlLimits } from "../../../runtime/xml-limits.ts";
+import { defined } from "#domain/defined.ts";
+import { findXmlExcess, type XmlLimits } from "#runtime/formats/xml-limits.ts";
 import { SignInRejected } from "./protocol.ts";
 import { type SamlRequest, type SamlSubject, verifyAnswer } from "./saml-client.ts";
 

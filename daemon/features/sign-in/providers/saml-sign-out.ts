@@ -1,9 +1,9 @@
 // SAML's single log-out in both directions: the box's request with the provider's answer, and the reverse.
 import type { Profile, SAML } from "@node-saml/node-saml";
-import { defined } from "../../../domain/defined.ts";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { dateOf, parseTimestamp } from "../../../runtime/clock.ts";
-import { childNamed, elementsNamed, readXml } from "../../../runtime/xml.ts";
+import { defined } from "#domain/defined.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { dateOf, parseTimestamp } from "#runtime/clock.ts";
+import { childNamed, elementsNamed, readXml } from "#runtime/formats/xml.ts";
 import { escapeXml } from "./own-metadata.ts";
 import {
   type EndedSessions,

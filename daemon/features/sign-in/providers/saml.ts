@@ -1,5 +1,5 @@
 // Sign-in with SAML 2.0: the browser returns from the identity provider with a signed response.
-import { defined } from "../../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import type { Advice } from "./advice-codes.ts";
 import { toUsualName } from "./attributes.ts";
 import {

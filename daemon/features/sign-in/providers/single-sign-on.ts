@@ -1,20 +1,23 @@
 // Single sign-on with external identity providers: redirects users there, verifies the response and finds the
 // matching user.
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import { openSecret } from "#access/record-secrets.ts";
+import type { Core } from "#core.ts";
 import {
   type IdentityProvider,
   isMetadataExpired,
   type ProvenSignIn,
   type ProviderKind,
-} from "../../../domain/access/identity-provider.ts";
-import type { ProviderName, UserId } from "../../../domain/ids.ts";
-import { findOutsiderSign } from "../../../domain/access/provider-fence.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import type { ProviderMemberships } from "../../../state/service-groups.ts";
+} from "#domain/access/identity-provider.ts";
+import { findOutsiderSign } from "#domain/access/provider-fence.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
+import { defined } from "#domain/defined.ts";
+import type { ProviderName, UserId } from "#domain/ids.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { ProviderMemberships } from "#state/people/service-groups.ts";
 import { adviseOnFailure, adviseOnPerson, describeFailure } from "./advice.ts";
 import type { Advice } from "./advice-codes.ts";
 import { readMemberships, readWindowsName, valuesOf } from "./attributes.ts";
@@ -37,8 +40,6 @@ import {
 import { saml } from "./saml.ts";
 import { decodeSignInState, encodeSignInState, type SignInPurpose, type SignInState } from "./state.ts";
 import { addUser, describeAccount, findUser, type MatchingParts } from "./user-matching.ts";
-import { classifyConnectionError } from "../../../domain/boxes/connection-failure.ts";
-import { openSecret } from "../../../access/record-secrets.ts";
 
 export interface ReceivedAnswer extends SignInCallback {
   readonly provider: ProviderName;
@@ -70,7 +71,7 @@ interface ProviderSignInParts
   extends MatchingParts,
     Pick<CloudAccountParts, "deriveUserId">,
     Pick<Core, "http" | "clock" | "log" | "recordSecurityEvent"> {
-  readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal" | "tokenHash">;
+  readonly secrets: Pick<Secrets, "mac" | "encrypt" | "decrypt" | "tokenHash">;
 }
 
 /** How long to wait for a record written by another box to replicate here. */
@@ -197,7 +198,7 @@ export class ProviderSignIn {
   async trialOf(token: string, origin: string): Promise<SignInTrial | undefined> {
     const { accounting, secrets } = this.#parts;
     const answer = accounting.query({ name: "sign-in", id: secrets.tokenHash(token) });
-    const facts = this.#unseal(answer?.trial);
+    const facts = this.#decrypt(answer?.trial);
     if (!answer || facts === undefined) return undefined;
     const provider = accounting.query({ name: "provider", provider: answer.provider });
     const signOut =
@@ -206,7 +207,7 @@ export class ProviderSignIn {
       named: answer.named,
       facts: JSON.parse(facts) as PersonFacts,
       ...(provider && readMemberships(provider, JSON.parse(facts) as PersonFacts).brought),
-      advice: JSON.parse(this.#unseal(answer.advice) ?? "[]") as Advice[],
+      advice: JSON.parse(this.#decrypt(answer.advice) ?? "[]") as Advice[],
       ...defined({ user: answer.user, signOut }),
     };
   }
@@ -265,14 +266,14 @@ export class ProviderSignIn {
   ): Promise<string | undefined> {
     const provider = name && this.#parts.accounting.query({ name: "provider", provider: name });
     if (!provider) return undefined;
-    const session = { hint: this.#unseal(signOutHint), ...(trial ? ({ isTrial: true } as const) : {}) };
+    const session = { hint: this.#decrypt(signOutHint), ...(trial ? ({ isTrial: true } as const) : {}) };
     return this.#protocols[provider.kind]
       .signOut(this.#providerRequest(provider, origin), session)
       .catch(() => undefined);
   }
 
-  #unseal(sealed: string | undefined): string | undefined {
-    return sealed === undefined ? undefined : this.#parts.secrets.unseal(sealed);
+  #decrypt(sealed: string | undefined): string | undefined {
+    return sealed === undefined ? undefined : this.#parts.secrets.decrypt(sealed);
   }
 
   #providerRequest(provider: IdentityProvider, origin: string): ProviderRequest {
@@ -282,7 +283,7 @@ export class ProviderSignIn {
     return {
       provider,
       own: serviceProviderUrls(origin, provider.name),
-      ...defined({ secret, key: this.#unseal(key) }),
+      ...defined({ secret, key: this.#decrypt(key) }),
     };
   }
 
@@ -338,7 +339,7 @@ export class ProviderSignIn {
         ...defined({
           ticket: ticket && secrets.tokenHash(ticket),
           account: account && secrets.tokenHash(account),
-          signOutHint: hint && hint.length <= maxHintLength ? secrets.seal(hint) : undefined,
+          signOutHint: hint && hint.length <= maxHintLength ? secrets.encrypt(hint) : undefined,
           authenticatedAt: ageMs === undefined ? undefined : clock.now() - ageMs,
         }),
         ...(isTrial ? this.#describeTrial(provider, person, named, at) : {}),
@@ -368,8 +369,8 @@ export class ProviderSignIn {
       findsUser: (settings, name) => findUser(this.#parts, settings, name) !== undefined,
     });
     return {
-      trial: secrets.seal(JSON.stringify(truncateFacts(person.facts))),
-      advice: secrets.seal(JSON.stringify([...advice])),
+      trial: secrets.encrypt(JSON.stringify(truncateFacts(person.facts))),
+      advice: secrets.encrypt(JSON.stringify([...advice])),
     };
   }
 
@@ -381,7 +382,7 @@ export class ProviderSignIn {
   ): Promise<void> {
     if (purpose !== "trial") return;
     const { accounting, secrets } = this.#parts;
-    const sealed = { trial: secrets.seal("{}"), advice: secrets.seal(JSON.stringify([advice])) };
+    const sealed = { trial: secrets.encrypt("{}"), advice: secrets.encrypt(JSON.stringify([advice])) };
     const signIn = { id, proof: "", provider: name, named: "", ...sealed };
     await accounting.execute({ name: "record-sign-in", by, signIn, over: [] });
   }

@@ -1,9 +1,9 @@
 // The signed state parameter that the browser carries through a sign-in at a provider. Any box can verify it,
 // so nothing is stored until the user is authenticated.
 
-import { providerSignInTimeoutMs } from "../../../domain/access/identity-provider.ts";
-import type { ProviderName } from "../../../domain/ids.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 
 /** Where the sign-in started. A "trial" is a test, and a "proof" confirms who uses an open session. */
 export type SignInPurpose = "portal" | "admin" | "trial" | "proof";

@@ -1,11 +1,11 @@
 // Finds the user whom a sign-in service has authenticated, or adds them.
-import type { Accounting } from "../../../accounting.ts";
-import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { ServiceSubject, User } from "../../../domain/people/user.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import type { Accounting } from "#accounting.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import type { ServiceSubject, User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { PersonFacts, ProvenPerson } from "./protocol.ts";
 
 export interface MatchingParts {

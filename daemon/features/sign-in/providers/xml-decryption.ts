@@ -1,6 +1,6 @@
 // Decrypts an element by XML Encryption 1.1: AES in GCM or CBC mode, under a key that is wrapped with RSA-OAEP.
 import { constants, createDecipheriv, hash, privateDecrypt, timingSafeEqual } from "node:crypto";
-import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
+import { childNamed, elementsNamed, readXml, type XmlElement } from "#runtime/formats/xml.ts";
 import { SignInRejected } from "./protocol.ts";
 
 interface Cipher {

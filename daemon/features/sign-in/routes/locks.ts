@@ -1,8 +1,8 @@
-// Routes by which an administrator sees what wrong tries have locked, and lifts the locks.
+// Routes by which an administrator sees what failed attempts have locked, and lifts the locks.
 import { z } from "zod";
-import { lockKinds } from "../../../domain/access/sign-in-lockout.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+import { lockKinds } from "#domain/access/sign-in-lockout.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, typedLogin } from "#http/schemas/shapes.ts";
 
 const lockView = z
   .object({

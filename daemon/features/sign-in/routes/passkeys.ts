@@ -1,7 +1,7 @@
-// Routes for a user's own passkeys, and for a fresh proof with one.
+// Routes for a user's own passkeys, and for re-authentication with one.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { done } from "../../../http/schemas/shapes.ts";
+import { defineRoutes } from "#http/route.ts";
+import { done } from "#http/schemas/shapes.ts";
 import {
   assertion,
   attestation,
@@ -33,7 +33,7 @@ export const passkeyRoutes = defineRoutes("me", {
       fr: "Obtenir les options WebAuthn pour créer une clé d'accès",
     },
     ...own,
-    freshProof: "always",
+    reauthentication: "always",
     answer: creationOptions,
   },
   "POST /api/v1/me/passkeys": {
@@ -42,7 +42,7 @@ export const passkeyRoutes = defineRoutes("me", {
       fr: "Ajouter une clé d'accès. Donne des codes de secours si je n'en ai pas ; les autres navigateurs sont déconnectés",
     },
     ...own,
-    freshProof: "always",
+    reauthentication: "always",
     body: z.strictObject({ name: passkeyName, credential: attestation }),
     answer: z.object({ recovery: z.array(z.string()) }),
   },
@@ -50,14 +50,14 @@ export const passkeyRoutes = defineRoutes("me", {
   "POST /api/v1/me/passkeys/rename": {
     summary: { en: "Rename one of my passkeys", fr: "Renommer l'une de mes clés d'accès" },
     ...own,
-    freshProof: "never",
+    reauthentication: "never",
     body: z.strictObject({ id: credentialId, name: passkeyName }),
     answer: done,
   },
   "POST /api/v1/me/passkeys/remove": {
     summary: { en: "Remove one of my passkeys", fr: "Retirer l'une de mes clés d'accès" },
     ...own,
-    freshProof: "always",
+    reauthentication: "always",
     body: z.strictObject({ id: credentialId }),
     answer: done,
   },
@@ -68,7 +68,7 @@ export const passkeyRoutes = defineRoutes("me", {
     },
     subject: "session",
     ...own,
-    freshProof: "never",
+    reauthentication: "never",
     answer: requestOptions,
   },
   "POST /api/v1/session/proof/passkey": {
@@ -78,7 +78,7 @@ export const passkeyRoutes = defineRoutes("me", {
     },
     subject: "session",
     ...own,
-    freshProof: "never",
+    reauthentication: "never",
     body: z.strictObject({ passkey: assertion }),
     answer: done,
   },

@@ -1,7 +1,7 @@
 // Routes for the code by which an administrator gets back in.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, newPassword, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, newPassword, time, typedLogin } from "#http/schemas/shapes.ts";
 import { sessionView } from "./session.ts";
 
 const typedCode = z.string().min(1).max(200);

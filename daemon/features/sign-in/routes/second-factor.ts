@@ -1,7 +1,7 @@
 // Routes for a user's second factor: an authenticator app whose code is required after the password.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, typedLogin } from "#http/schemas/shapes.ts";
 import { factorCode } from "./session.ts";
 
 const secondFactorView = z
@@ -27,7 +27,7 @@ export const secondFactorRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "conditional",
+    reauthentication: "conditional",
     approval: "never",
     repeat: "runs-again",
     answer: z.object({ secret: z.string(), address: z.string() }),
@@ -39,7 +39,7 @@ export const secondFactorRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "conditional",
+    reauthentication: "conditional",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
@@ -56,7 +56,7 @@ export const secondFactorRoutes = defineRoutes("me", {
     },
     who: "person",
     permission: "account",
-    freshProof: "in-request",
+    reauthentication: "in-request",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ code: factorCode }),

@@ -1,8 +1,8 @@
 // Routes by which a browser signs in and out.
 import { z } from "zod";
-import { permissions } from "../../../domain/access/role-permissions.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+import { permissions } from "#domain/access/role-permissions.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, typedLogin } from "#http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";
 
 export const sessionView = z
@@ -96,7 +96,7 @@ export const sessionRoutes = defineRoutes("session", {
     },
     who: "person",
     permission: "account",
-    freshProof: "in-request",
+    reauthentication: "in-request",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ secret: z.string().min(1).max(256) }),
@@ -109,7 +109,7 @@ export const sessionRoutes = defineRoutes("session", {
     },
     who: "person",
     permission: "account",
-    freshProof: "in-request",
+    reauthentication: "in-request",
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ proof: z.string().min(1).max(100) }),

@@ -1,9 +1,9 @@
 // Routes that configure external sign-in services: CAS, OpenID Connect and SAML.
 import { z } from "zod";
-import { matchedFields, metadataProblems, providerKinds } from "../../../domain/access/identity-provider.ts";
-import { namePattern, type ProviderName } from "../../../domain/ids.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, longText, time, version } from "../../../http/schemas/shapes.ts";
+import { matchedFields, metadataProblems, providerKinds } from "#domain/access/identity-provider.ts";
+import { namePattern, type ProviderName } from "#domain/ids.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, longText, time, version } from "#http/schemas/shapes.ts";
 import { adviceCodes } from "../providers/advice-codes.ts";
 
 const params = z.object({

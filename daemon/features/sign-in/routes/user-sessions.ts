@@ -1,7 +1,7 @@
 // The routes by which an administrator signs a user out, or unlinks them from sign-in services.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, typedLogin } from "#http/schemas/shapes.ts";
 
 export const userSessionRoutes = defineRoutes("people", {
   "DELETE /api/v1/users/{login}/browsers": {

@@ -1,11 +1,11 @@
 // The `display` command, which shows a terminal's screen as text on the box's monitor. On a new box that has
 // no terminal yet, it shows the box's address and setup code instead. Input comes from the terminal's own
 // devices, such as its card reader and keypad.
-import { Client } from "../../../cli/client.ts";
-import { command, type Context } from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import { languageOf, say } from "../../../words/index.ts";
+import { Client } from "#cli/client.ts";
+import { type Context, command } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { languageOf, say } from "#words/index.ts";
 import { type MonitorPage, renderMonitorPage } from "./monitor-page.ts";
 
 export const displayCommand = command("display [terminal]", {

@@ -1,16 +1,16 @@
 // The `device` commands: add, change, try and remove the payment devices of terminals.
 import {
   amount,
+  type Context,
   choice,
   command,
-  type Context,
   noun,
   parseAmount,
   text,
   texts,
   usageError,
-} from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
+} from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
 import type { PaymentKind } from "../routes/payment-options.ts";
 import { deviceIdOf } from "./readers.ts";
 

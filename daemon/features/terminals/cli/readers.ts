@@ -1,6 +1,6 @@
 // The `reader` commands: manage reader profiles (how a reader formats card numbers), and add USB or network
 // readers to terminals.
-import { command, noun, text } from "../../../cli/declare.ts";
+import { command, noun, text } from "#cli/declare.ts";
 import type { PluggedInView } from "../routes/readers.ts";
 
 export const readerCommands = noun("reader", [

@@ -1,6 +1,6 @@
 // The `sim` commands, which simulate presenting a card, pressing keypad keys and inserting coins. They work
 // only if the settings enable simulated devices.
-import { amount, command, noun, text } from "../../../cli/declare.ts";
+import { amount, command, noun, text } from "#cli/declare.ts";
 
 const terminal = text("cli.option.terminal").required();
 

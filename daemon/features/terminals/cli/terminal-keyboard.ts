@@ -1,9 +1,9 @@
 // Runs a terminal interactively in a text console: redraws its screen on every change, and sends the keys in
 // the order typed.
 
-import type { Context } from "../../../cli/declare.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import { say } from "../../../words/index.ts";
+import type { Context } from "#cli/declare.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import { say } from "#words/index.ts";
 import type { ScreenView } from "../routes/terminals.ts";
 
 const clearScreen = "\u001b[2J\u001b[H";

@@ -1,8 +1,8 @@
 // The `terminal` commands: add and list terminals, and run a terminal session as text, interactively or line
 // by line from a pipe.
 import { createInterface } from "node:readline";
-import { command, type Context, flag, type Output, texts, usageError } from "../../../cli/declare.ts";
-import { splitList } from "../../../cli/input.ts";
+import { type Context, command, flag, type Output, texts, usageError } from "#cli/declare.ts";
+import { splitList } from "#cli/input.ts";
 import type { ScreenView } from "../routes/terminals.ts";
 import { KeyboardTerminal, renderScreenLines } from "./terminal-keyboard.ts";
 

@@ -1,7 +1,7 @@
 // Routes that try a coin acceptor, return a user's coins, or insert coins into a simulated acceptor.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { amount, done, moneyOut, terminalName } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { amount, done, moneyOut, terminalName } from "#http/schemas/shapes.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
 const coin = z.strictObject({ amount });
@@ -15,7 +15,7 @@ export const coinRoutes = defineRoutes("screen", {
     subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
     params: z.object({ terminal: terminalName }),

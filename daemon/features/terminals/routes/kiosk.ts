@@ -1,9 +1,9 @@
 // Routes for kiosks, the touch screens beside printers. Each kiosk has a token that ties it to one terminal,
 // and it acts as that terminal's keypad.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "../../../http/schemas/shapes.ts";
-import type { Screen } from "../../../terminals/screen.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "#http/schemas/shapes.ts";
+import type { Screen } from "#terminals/screen.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
 const terminal = z.object({ terminal: terminalName });

@@ -1,8 +1,8 @@
 // The kinds of payment devices, and their options as the API takes and shows them.
 import { z } from "zod";
-import { currencyUnit } from "../../../domain/money/money.ts";
-import { note } from "../../../http/route.ts";
-import { moneyOut } from "../../../http/schemas/shapes.ts";
+import { currencyUnit } from "#domain/money/money.ts";
+import { note } from "#http/route.ts";
+import { moneyOut } from "#http/schemas/shapes.ts";
 
 export const paymentKind = z.enum(["cash", "card-terminal", "vending", "dispenser"]);
 export type PaymentKind = z.output<typeof paymentKind>;

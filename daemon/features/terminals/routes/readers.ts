@@ -1,8 +1,8 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 import { z } from "zod";
 
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { cardNumber, profileName, queryBoolean, terminalName } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { cardNumber, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 

@@ -1,8 +1,8 @@
 // Routes for the demo controls of a kiosk. They work only if simulated devices are enabled, and only on that
 // kiosk's printers.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, printerName, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, printerName, time } from "#http/schemas/shapes.ts";
 
 const trouble = z.enum(["jam", "empty", "off"]);
 

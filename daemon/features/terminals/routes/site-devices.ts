@@ -1,7 +1,7 @@
 // The route that lists the devices of all boxes, by place.
 import { z } from "zod";
-import { copierControls } from "../../../domain/printers/copier.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { copierControls } from "#domain/printers/copier.ts";
+import { defineRoutes, note } from "#http/route.ts";
 import { terminalDevice, terminalView } from "./terminals.ts";
 
 export const siteDevice = terminalDevice.extend({

@@ -1,6 +1,6 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
 import {
   cardNumber,
   done,
@@ -9,7 +9,7 @@ import {
   terminalName,
   time,
   version,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { paymentDeviceView } from "./payment-options.ts";
 
 const maxTerminalPrinters = 16;

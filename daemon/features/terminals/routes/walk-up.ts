@@ -1,8 +1,9 @@
 // Routes for the phone of a visitor who photocopies: the prices, opening the copier, and the receipt.
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { done, moneyOut, time } from "../../../http/schemas/shapes.ts";
-import { visitReceipt } from "../../../http/schemas/walk-up-screens.ts";
+
 import { z } from "zod";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { done, moneyOut, time } from "#http/schemas/shapes.ts";
+import { visitReceipt } from "#http/schemas/walk-up-screens.ts";
 
 const ticket = z.strictObject({
   ticket: z.string().max(200).meta(note("From the QR code on the terminal", "Tiré du code QR du terminal")),

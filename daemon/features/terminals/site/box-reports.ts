@@ -1,8 +1,8 @@
 // What a box tells the others about its own devices. Asking needs no majority, and writes nothing.
 import { z } from "zod";
-import type { BoxId, TerminalName } from "../../../domain/ids.ts";
-import { type Language, languageOf } from "../../../words/index.ts";
-import { boxOrigin } from "../../network/index.ts";
+import type { BoxId, TerminalName } from "#domain/ids.ts";
+import { boxOrigin } from "#features/network/index.ts";
+import { type Language, languageOf } from "#words/index.ts";
 import { type PluggedInView, pluggedInDevice } from "../routes/readers.ts";
 import { siteDevice } from "../routes/site-devices.ts";
 import type { TerminalsContext } from "../service.ts";

@@ -1,6 +1,6 @@
 // Sorts devices into places. A terminal stands with its first printer, and printers that name one place share it.
-import { defined } from "../../../domain/defined.ts";
-import { foldForSearch } from "../../../words/index.ts";
+import { defined } from "#domain/defined.ts";
+import { foldForSearch } from "#words/index.ts";
 import type { DevicePlace, SiteBox, SiteCopier, SiteTerminal } from "../routes/site-devices.ts";
 
 interface Equipment {

@@ -1,12 +1,12 @@
 // Gathers the devices of all boxes that the caller may see.
-import { listDrivers } from "../../../../devices/index.ts";
-import type { BoxRecord } from "../../../domain/boxes/box.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { type Copier, controlOf } from "../../../domain/printers/copier.ts";
-import { buildDeviceNames } from "../../../domain/printers/device-name.ts";
-import { mapInTurns } from "../../../runtime/event-loop.ts";
-import type { Language } from "../../../words/index.ts";
+import { listDrivers } from "#devices/index.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { buildDeviceNames } from "#domain/printers/device-name.ts";
+import { mapInTurns } from "#runtime/event-loop.ts";
+import type { Language } from "#words/index.ts";
 import { recallTerminalSettings } from "../device-settings.ts";
 import type { PluggedInView } from "../routes/readers.ts";
 import type { DevicePlace, SiteBox, SiteCopier } from "../routes/site-devices.ts";

@@ -1,7 +1,8 @@
 // Signs and checks what the QR codes of a photocopy carry: the ticket for a copier, and the key of a receipt.
-import type { Core } from "../../../core.ts";
-import type { TerminalName, UserId } from "../../../domain/ids.ts";
+
 import { timingSafeEqual } from "node:crypto";
+import type { Core } from "#core.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
 
 type Signer = Pick<Core, "secrets">;
 

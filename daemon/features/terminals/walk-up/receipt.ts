@@ -1,15 +1,15 @@
 // Builds a visitor's receipt from the ledger, so that it is the same after a restart and on their phone.
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import { userAccount, type UserId } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { listVat, mergeVat, type Vat } from "../../../domain/money/vat.ts";
-import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
-import type { VisitReceipt } from "../../../domain/printers/copy-offer.ts";
-import { sumBy, totalAmount } from "../../../domain/sum.ts";
-import { maxVisitRows } from "../../people/index.ts";
-import { deriveLeftoverVoucherCode } from "../../vouchers/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { listVat, mergeVat, type Vat } from "#domain/money/vat.ts";
+import { formatVoucherCode } from "#domain/money/voucher-code.ts";
+import type { VisitReceipt } from "#domain/printers/copy-offer.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { maxVisitRows } from "#features/people/index.ts";
+import { deriveLeftoverVoucherCode } from "#features/vouchers/index.ts";
 import type { ReceiptRows } from "./links.ts";
 
 type ReceiptParts = Pick<Core, "books" | "secrets" | "accounting">;

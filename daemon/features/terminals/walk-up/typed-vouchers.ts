@@ -1,15 +1,15 @@
 // Finds and redeems the vouchers for change that are typed at a terminal.
-import type { Core } from "../../../core.ts";
-import type { CommandId, TerminalName, UserId } from "../../../domain/ids.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { tillOf } from "../../../domain/money/till.ts";
-import { isDigitCode } from "../../../domain/money/voucher-code.ts";
-import { isChangeBatch, refuseIfSpent } from "../../../domain/money/voucher.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import type { SignIn } from "../../sign-in/index.ts";
-import type { PaymentDevices } from "../../tills/index.ts";
-import { findVoucher, voucherIndex } from "../../vouchers/index.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, TerminalName, UserId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { tillOf } from "#domain/money/till.ts";
+import { isChangeBatch, refuseIfSpent } from "#domain/money/voucher.ts";
+import { isDigitCode } from "#domain/money/voucher-code.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
+import type { PaymentDevices } from "#features/tills/index.ts";
+import { findVoucher, voucherIndex } from "#features/vouchers/index.ts";
+import { uuidv7 } from "#runtime/random.ts";
 
 export interface VoucherParts
   extends Pick<Core, "accounting" | "secrets" | "clock" | "random" | "box" | "cutOff"> {

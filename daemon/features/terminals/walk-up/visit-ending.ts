@@ -1,13 +1,13 @@
 // Ends the stay of a visitor at a copier: it waits for their last coin and their last page, has their change
 // given, and builds their receipt. It can be run again after a restart.
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { TerminalName, UserId } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import type { VisitEnding } from "../../../domain/printers/copy-offer.ts";
-import type { LeavingVisitor } from "../../../terminals/walk-up-interface.ts";
-import type { Copiers } from "../../copiers/index.ts";
-import { type PaymentDevices, returnableCredit, waitForDevice } from "../../tills/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { VisitEnding } from "#domain/printers/copy-offer.ts";
+import type { Copiers } from "#features/copiers/index.ts";
+import { type PaymentDevices, returnableCredit, waitForDevice } from "#features/tills/index.ts";
+import type { LeavingVisitor } from "#terminals/walk-up/walk-up-interface.ts";
 import { createReceiptKey } from "./links.ts";
 import { buildVisitReceipt, listVisitRows } from "./receipt.ts";
 

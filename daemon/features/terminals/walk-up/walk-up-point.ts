@@ -1,25 +1,25 @@
 // Photocopies without an account at one terminal: what is offered, whose coins the idle slot takes, and when that
 // visit comes onto the screen and ends.
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { TerminalName, UserId } from "../../../domain/ids.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import type { CoinValues, CopyOffer, VisitEnding } from "../../../domain/printers/copy-offer.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
-import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
-import type { Copiers } from "../../copiers/index.ts";
-import { closeUser, type Visits } from "../../people/index.ts";
+import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import type { CoinValues, CopyOffer, VisitEnding } from "#domain/printers/copy-offer.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Copiers } from "#features/copiers/index.ts";
+import { closeUser, type Visits } from "#features/people/index.ts";
 import {
   type PaymentDevices,
   returnableCredit,
   type WalkUpVisit,
   type WalkUpVisits,
-} from "../../tills/index.ts";
-import { type EndingParts, settleVisit } from "./visit-ending.ts";
-import { redeemVouchers, valueVoucher, type VoucherParts } from "./typed-vouchers.ts";
+} from "#features/tills/index.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "#terminals/walk-up/walk-up-interface.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import { createCopierTicket } from "./links.ts";
-import { placeCharges } from "../../../words/place-usage.ts";
+import { redeemVouchers, type VoucherParts, valueVoucher } from "./typed-vouchers.ts";
+import { type EndingParts, settleVisit } from "./visit-ending.ts";
 
 export interface WalkUpParts extends EndingParts, VoucherParts, Pick<Core, "config"> {
   readonly paymentDevices: EndingParts["paymentDevices"] &
@@ -43,7 +43,7 @@ export class WalkUpPoint implements WalkUpService {
   readonly #parts: WalkUpParts;
   readonly #name: TerminalName;
   readonly #terminal: WalkUpTerminal;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #offer: CopyOffer | undefined;
   #isSuspended = false;
   #usedAt: number;
@@ -89,7 +89,7 @@ export class WalkUpPoint implements WalkUpService {
     this.#isSuspended = offer !== undefined && this.#parts.cutOff.since() !== undefined;
     this.#offer = this.#isSuspended ? undefined : offer;
     if (before !== JSON.stringify([this.#offer, this.#isSuspended])) this.#terminal.offerChanged();
-    if (this.#offer || this.#visit) await this.#inTurn(() => this.#followVisit());
+    if (this.#offer || this.#visit) await this.#enqueue(() => this.#followVisit());
   }
 
   valueVoucher(code: string): ReturnType<WalkUpService["valueVoucher"]> {
@@ -113,7 +113,7 @@ export class WalkUpPoint implements WalkUpService {
 
   begin(vouchers: readonly string[]): ReturnType<WalkUpService["begin"]> {
     const { walkUpVisits } = this.#parts;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#endLeftVisit();
       const visit = this.#visit ?? (await walkUpVisits.expectNext(this.#name));
       const user = (await walkUpVisits.begin(visit.user)) ?? refuse("visits-off");

@@ -1,7 +1,7 @@
 // Keeps a `WalkUpPoint` for each running terminal, and lets them all follow their devices on one timer.
-import type { TerminalName } from "../../../domain/ids.ts";
-import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
-import type { WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import type { WalkUpService, WalkUpTerminal } from "#terminals/walk-up/walk-up-interface.ts";
 import { type WalkUpParts, WalkUpPoint } from "./walk-up-point.ts";
 
 /** Soon enough for a coin at the idle screen to seem to open the copier at once. */

@@ -1,13 +1,13 @@
 // The receipt of a whole visit. Its key outlasts the visitor's session, perhaps in a shared browser, so all that is
 // worth money also takes the visit's code: reading its vouchers, and turning the unused rest into one.
-import type { Core } from "../../../core.ts";
-import { type CommandId, userAccount, type UserId } from "../../../domain/ids.ts";
-import { listVat, mergeVat } from "../../../domain/money/vat.ts";
-import { isUserActive } from "../../../domain/people/user.ts";
-import { notFound } from "../../../domain/refusal.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import { giveRestAsVoucher } from "../../people/index.ts";
+import type { Core } from "#core.ts";
+import { type CommandId, type UserId, userAccount } from "#domain/ids.ts";
+import { listVat, mergeVat } from "#domain/money/vat.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import { notFound } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { giveRestAsVoucher } from "#features/people/index.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { TerminalsContext } from "../service.ts";
 import { createVisitKey, readVisitKey } from "./links.ts";
 import { buildVisitReceipt, listVisitRows, listVouchers } from "./receipt.ts";

@@ -1,6 +1,6 @@
 // French texts for the console's page of devices.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { terminalConsole as english } from "./console.en.ts";
 
 export const terminalConsole: Translation<typeof english> = {

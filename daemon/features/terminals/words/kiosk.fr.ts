@@ -1,7 +1,7 @@
 // French texts for the touch screen beside a printer. They use the same wording as the text terminal
 // (`screen.…`).
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { kiosk as english } from "./kiosk.en.ts";
 
 export const kiosk: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for setting up payment devices.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { paymentDevices as english } from "./payment-devices.en.ts";
 
 export const paymentDevices: Translation<typeof english> = {

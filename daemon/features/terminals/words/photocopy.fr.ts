@@ -1,5 +1,5 @@
 // French texts for photocopies without an account.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { photocopy as english } from "./photocopy.en.ts";
 
 export const photocopy: Translation<typeof english> = {

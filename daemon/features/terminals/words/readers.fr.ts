@@ -1,6 +1,6 @@
 // French texts for USB and network card readers, and the profiles that describe their card number formats.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { readers as english } from "./readers.en.ts";
 
 export const readers: Translation<typeof english> = {

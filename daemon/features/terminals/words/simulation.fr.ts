@@ -1,6 +1,6 @@
 // French texts for the demo's simulation bar, which stands in for a card and a printer.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { simulation as english } from "./simulation.en.ts";
 
 export const simulation: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // French texts for terminals: a text screen (`screen.…`) and a two-line display of sixteen characters
 // (`pad.…`), which every line must fit.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { terminal as english } from "./terminals.en.ts";
 
 export const terminal: Translation<typeof english> = {

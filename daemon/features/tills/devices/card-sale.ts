@@ -1,16 +1,17 @@
 // Sells cards from a dispenser at a terminal. The buyer's coins are credited to a temporary anonymous user (a
 // visit). Once the card is dispensed and read, that user becomes the card's account. The current sale is
 // saved to a file so that the box can finish it after a crash.
-import type { DispenserControls, DispenserReports } from "../../../../devices/index.ts";
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import type { CommandId, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { randomDigits } from "../../people/index.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { DispenserControls, DispenserReports } from "#devices/index.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { randomDigits } from "#features/people/index.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { CardSale, CashFile } from "./device-state-file.ts";
 
 export interface CardSalesParts extends Pick<Core, "clock" | "random" | "log"> {

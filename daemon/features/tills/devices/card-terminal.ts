@@ -1,11 +1,11 @@
 // Lets a user pay for one print job by payment card. The full amount is authorised when the job is released.
 // The authorisation is cancelled if none of the money was spent. Each step is saved to disk before it is sent
 // to the card reader. After a restart, the box can therefore finish a sale that the reader still has open.
-import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../devices/index.ts";
-import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+import type { CardPayControls, CardPayReports, DeviceFault } from "#devices/index.ts";
+import { type CommandId, rowId, takeBackCommandId, type UserId } from "#domain/ids.ts";
+import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CardPaymentRecord } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 

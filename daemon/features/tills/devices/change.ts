@@ -1,15 +1,15 @@
 // Gives change at a terminal: coins as far as the hoppers can, and a visitor's rest as a voucher. Other people
 // keep their rest as credit. Each step reads the balance, so nothing is given twice.
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import type { CommandId, TillName, UserId } from "../../../domain/ids.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
-import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, TillName, UserId } from "#domain/ids.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { formatVoucherCode } from "#domain/money/voucher-code.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { deriveLeftoverVoucherCode, voucherIndex } from "#features/vouchers/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { CashPoint } from "./coin-acceptor.ts";
 
 interface ChangeParts extends Pick<Core, "random" | "box" | "clock" | "log"> {

@@ -1,16 +1,17 @@
 // Runs a coin acceptor at a terminal. The coin slot is open while a user is signed in or a visitor is expected.
 // Each inserted coin is saved to disk before it is reported. It is then credited to the user by a command with a
 // unique id, so that it is credited exactly once.
-import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { CommandId, TillName, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
-import type { CoinValues } from "../../../domain/printers/copy-offer.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { sumBy } from "../../../domain/sum.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "#devices/index.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, TillName, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import type { CoinValues } from "#domain/printers/copy-offer.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import { type CoinPayOutParts, payOutCoins, planHopperOrders } from "./coin-pay-out.ts";
 import type { CashFile, CashMovement, HopperOrder } from "./device-state-file.ts";
 

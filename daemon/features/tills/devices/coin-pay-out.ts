@@ -1,12 +1,13 @@
 // Pays out a user's credit in coins. It debits the user first, then runs the hoppers (coin dispensers), then
 // credits back whatever they did not dispense. Hoppers keep a lifetime coin count, so after a crash the box
 // can tell how many coins came out.
-import type { Hopper } from "../../../../devices/index.ts";
-import type { Accounting } from "../../../accounting.ts";
-import type { CommandId, TillName } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
+
+import type { Accounting } from "#accounting.ts";
+import type { Hopper } from "#devices/index.ts";
+import type { CommandId, TillName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money, zero } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 
 export interface CoinPayOutParts {

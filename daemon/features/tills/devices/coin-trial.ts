@@ -1,8 +1,8 @@
 // Tries a coin acceptor with a real coin. The coin is credited and paid out like any other, so the till's book
 // agrees with what the machine holds, also after a crash.
-import type { UserId } from "../../../domain/ids.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import type { Clock } from "#runtime/clock.ts";
 import { waitForDevice } from "./change.ts";
 import type { CashPoint } from "./coin-acceptor.ts";
 

@@ -2,12 +2,12 @@
 // file is replaced atomically, so a crash leaves either the old or the new version.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { CashPosition, VendingOutcome } from "../../../../devices/index.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import { newSalt, type Random } from "../../../runtime/random.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+import type { CashPosition, VendingOutcome } from "#devices/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { newSalt, type Random } from "#runtime/random.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 /**
  * An instruction to a hopper to pay out `coins` coins. `before` is the hopper's lifetime coin count before
@@ -95,7 +95,7 @@ export interface CashRecord {
 export class CashFile {
   readonly #path: string;
   #record: CashRecord;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
 
   private constructor(path: string, record: CashRecord) {
     this.#path = path;
@@ -121,7 +121,7 @@ export class CashFile {
    */
   change(change: (record: CashRecord) => CashRecord): Promise<void> {
     this.#record = change(this.#record);
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await makeDirectory(dirname(this.#path));
       await replaceFile(this.#path, JSON.stringify(this.#record));
     });

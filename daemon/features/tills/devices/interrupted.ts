@@ -1,12 +1,12 @@
 // Reports card payments and vending sales whose result the payment device never confirmed. They are listed on
 // the terminal's till until a cashier counts that till, so that staff can compare them with the device's own
 // report.
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import type { CommandId, TillName } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import type { CommandId, TillName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { CashFile } from "./device-state-file.ts";
 
 /** Dependencies shared by card terminals and vending machines. */

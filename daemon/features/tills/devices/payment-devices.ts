@@ -1,26 +1,27 @@
 // Manages the payment devices at this box's terminals: coin acceptors, card readers, and vending machines
 // that users pay from their credit.
-import { type Change, giveChange } from "./change.ts";
-import { type CoinTrial, takeTrialCoin } from "./coin-trial.ts";
+
 import { join } from "node:path";
-import type { Accounting } from "../../../accounting.ts";
-import type { Core } from "../../../core.ts";
-import type { TerminalName, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { tillOf } from "../../../domain/money/till.ts";
-import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { observerChangeFrom } from "../../../state/feature-levels.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Core } from "#core.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import type { CutOff } from "#domain/boxes/offline-status.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { tillOf } from "#domain/money/till.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { observerChangeFrom } from "#state/feature-levels.ts";
+import { placeCharges } from "#words/place-usage.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
+import { type Change, giveChange } from "./change.ts";
 import { CashPoint, type CashSession } from "./coin-acceptor.ts";
-import type { CutOff } from "../../../domain/boxes/offline-status.ts";
+import { type CoinTrial, takeTrialCoin } from "./coin-trial.ts";
 import { CashFile } from "./device-state-file.ts";
 import { VendingPoint } from "./vending.ts";
-import { placeCharges } from "../../../words/place-usage.ts";
 
 interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "clock" | "log"> {
   /** Data directory of the box. */

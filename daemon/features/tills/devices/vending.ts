@@ -1,20 +1,15 @@
 // Lets a vending machine charge the user signed in at its terminal. The user is debited before the machine
 // vends and refunded if nothing came out. A sale with an unknown result stays charged and is listed on the
 // till.
-import type {
-  DeviceFault,
-  VendingControls,
-  VendingOutcome,
-  VendingReports,
-} from "../../../../devices/index.ts";
-import { sumOfGrants } from "../../../domain/money/grant.ts";
-import type { CommandId, UserId } from "../../../domain/ids.ts";
-import { currencyUnit, money } from "../../../domain/money/money.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+import type { DeviceFault, VendingControls, VendingOutcome, VendingReports } from "#devices/index.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { creditOf } from "#domain/money/account.ts";
+import { sumOfGrants } from "#domain/money/grant.ts";
+import { currencyUnit, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { VendingSale } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
-import { creditOf } from "../../../domain/money/account.ts";
 
 export class VendingPoint {
   readonly #parts: CashlessParts;

@@ -1,15 +1,16 @@
 // Remembers on disk the visit into which each terminal takes money for photocopies. Its id is drawn beforehand,
 // so that a coin has an owner when it falls, and a restarted box finds whom it owes change.
-import type { Accounting } from "../../../accounting.ts";
-import type { StartupCore } from "../../../core.ts";
-import type { TerminalName, UserId } from "../../../domain/ids.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { replaceFile } from "../../../runtime/files.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
-import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Accounting } from "#accounting.ts";
+import type { StartupCore } from "#core.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { uuidv7 } from "#runtime/random.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 export interface WalkUpVisit {
   readonly user: UserId;
@@ -29,7 +30,7 @@ interface WalkUpVisitsParts extends Pick<StartupCore, "data" | "clock" | "random
 export class WalkUpVisits {
   readonly #parts: WalkUpVisitsParts;
   readonly #path: string;
-  readonly #inTurn = createSerialQueue();
+  readonly #enqueue = createSerialQueue();
   #visits: ReadonlyMap<TerminalName, WalkUpVisit>;
 
   constructor(parts: WalkUpVisitsParts) {
@@ -45,12 +46,12 @@ export class WalkUpVisits {
   /** Forgets the terminal's visit, and draws the id of the next. */
   async expectNext(terminal: TerminalName): Promise<WalkUpVisit> {
     const visit = { user: uuidv7(this.#parts.clock.now(), this.#parts.random) as UserId };
-    await this.#inTurn(() => this.#write(terminal, visit));
+    await this.#enqueue(() => this.#write(terminal, visit));
     return visit;
   }
 
   mark(terminal: TerminalName, flag: "hasSlot" | "isEnding"): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const visit = this.at(terminal);
       if (visit && !visit[flag]) await this.#write(terminal, { ...visit, [flag]: true });
     });
@@ -59,7 +60,7 @@ export class WalkUpVisits {
   /** Begins the visit with this id, unless it has begun. Resolves to undefined if no terminal expects it. */
   begin(id: UserId): Promise<User | Refusal | undefined> {
     const { accounting, beginVisit, clock } = this.#parts;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const [terminal, visit] = [...this.#visits].find(([, { user }]) => user === id) ?? [];
       if (!terminal || !visit) return undefined;
       if (visit.begunAt === undefined) await this.#write(terminal, { ...visit, begunAt: clock.now() });

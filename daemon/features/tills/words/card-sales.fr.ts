@@ -1,6 +1,6 @@
 // French texts for selling cards from a dispenser at a terminal.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { cardSales as english } from "./card-sales.en.ts";
 
 export const cardSales: Translation<typeof english> = {

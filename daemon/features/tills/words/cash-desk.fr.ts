@@ -1,6 +1,6 @@
 // Caisse : caisses, reçus, clôtures.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { cashDesk as english } from "./cash-desk.en.ts";
 
 export const cashDesk: Translation<typeof english> = {

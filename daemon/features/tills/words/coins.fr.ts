@@ -1,6 +1,6 @@
 // French texts for coin payment at a terminal: acceptors, change, and the count when they are emptied.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { coins as english } from "./coins.en.ts";
 
 export const coins: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // Validates the file that sets up a new box from a USB stick. PURE.
 import { z } from "zod";
-import { expandYaml, parseYaml } from "../../../../config/index.ts";
-import { normalizeCode } from "../../../domain/access/recovery-code.ts";
+import { expandYaml, parseYaml } from "#config/index.ts";
+import { normalizeCode } from "#domain/access/recovery-code.ts";
 
 /** Name of the file on the stick. */
 export const stickFile = "quoin.yaml";

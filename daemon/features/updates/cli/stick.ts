@@ -5,15 +5,15 @@ import { createReadStream } from "node:fs";
 import { chown, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { buffer as readBuffer, text as readText } from "node:stream/consumers";
-import { ProblemAnswer } from "../../../cli/client.ts";
-import { command, type Context, usageError } from "../../../cli/declare.ts";
-import { defined } from "../../../domain/defined.ts";
-import { replaceFile } from "../../../runtime/files.ts";
-import { processor } from "../../../runtime/machine.ts";
-import { maxUpdateHeaderBytes, parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
-import { openConsoleTo } from "../../network/cli.ts";
+import { ProblemAnswer } from "#cli/client.ts";
+import { type Context, command, usageError } from "#cli/declare.ts";
+import { defined } from "#domain/defined.ts";
+import { openConsoleTo } from "#features/network/cli.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { processor } from "#runtime/machine.ts";
+import { maxUpdateHeaderBytes, parseUnverifiedHeader, type Release } from "#update-format/bundle.ts";
 import { isWorthTrying } from "../updater-requests.ts";
-import { maxStickFileBytes, parseStickFile, stickFile, type StickPlan } from "./stick-plan.ts";
+import { maxStickFileBytes, parseStickFile, type StickPlan, stickFile } from "./stick-plan.ts";
 
 export const stickCommand = command("stick <folder>", {
   async run(context, { folder }) {

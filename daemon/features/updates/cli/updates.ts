@@ -1,7 +1,7 @@
 // The `update` command: installs a new release on an appliance or on all boxes, or shows how far that is.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { command, flag, usageError } from "../../../cli/declare.ts";
+import { command, flag, usageError } from "#cli/declare.ts";
 import type { RolloutView } from "../routes/rollout.ts";
 
 const steering = [

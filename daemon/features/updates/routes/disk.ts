@@ -1,6 +1,6 @@
 // An appliance's computer: the encryption of its disk, its installation on an inner disk, and its shutdown.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 
 const innerDisk = z.object({
   /** Changes with the disk's partitions. */
@@ -65,7 +65,7 @@ export const diskRoutes = defineRoutes("box", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     audit: { act: "installation asked", when: "after" },
     params: z.object({ id: z.string().max(100) }),
     answer: z.object({}),
@@ -75,7 +75,7 @@ export const diskRoutes = defineRoutes("box", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    freshProof: "always",
+    reauthentication: "always",
     audit: { act: "shutdown asked", when: "after" },
     answer: z.object({}),
   },

@@ -1,7 +1,7 @@
 // One update for all boxes of a cluster.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { boxStages } from "../../../domain/boxes/rollout.ts";
+import { boxStages } from "#domain/boxes/rollout.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { release } from "./updates.ts";
 
 const rolloutView = z

@@ -1,7 +1,7 @@
 // Updates of an appliance's whole system.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { time } from "#http/schemas/shapes.ts";
 
 export const release = z.object({ version: z.string(), built: time });
 

@@ -1,11 +1,11 @@
 // Command `budget`.
 import {
-  amount,
   type Arguments,
-  choice,
-  command,
+  amount,
   type Command,
   type Context,
+  choice,
+  command,
   flag,
   keyOption,
   type Lines,
@@ -15,10 +15,10 @@ import {
   text,
   texts,
   usageError,
-} from "../../../cli/declare.ts";
-import { spans } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type BudgetOwner, budgetOwnerOf } from "../../../domain/limits/purse.ts";
+} from "#cli/declare.ts";
+import { spans } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type BudgetOwner, budgetOwnerOf } from "#domain/limits/purse.ts";
 import type { BudgetView } from "../routes/budgets.ts";
 
 const who = text("cli.option.budget-who").parse(parseOwner);

@@ -1,5 +1,5 @@
 // Warns an administrator who sets something for a group, when the name is that of a department only.
-import type { Context } from "../../../cli/declare.ts";
+import type { Context } from "#cli/declare.ts";
 
 /** Returns one line that says how to make the department a group, or none. */
 export async function hintAtDepartment({ client, say }: Context, name: string): Promise<string[]> {

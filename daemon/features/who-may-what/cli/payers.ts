@@ -1,8 +1,8 @@
 // Command `payer`.
-import { command, flag, noun, text, usageError } from "../../../cli/declare.ts";
-import { parsePurse } from "../../../cli/purses.ts";
-import type { PayerOwner } from "../../../domain/limits/purse.ts";
-import { purseLabel } from "../../../words/purses.ts";
+import { command, flag, noun, text, usageError } from "#cli/declare.ts";
+import { parsePurse } from "#cli/purses.ts";
+import type { PayerOwner } from "#domain/limits/purse.ts";
+import { purseLabel } from "#words/money/purses.ts";
 
 const who = text("cli.option.payer-who").parse(parseOwner);
 

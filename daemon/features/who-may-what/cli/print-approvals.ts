@@ -1,5 +1,5 @@
 // Command `print-approval`: lists the prints that wait for a yes, and answers as an administrator.
-import { command, noun, text, usageError } from "../../../cli/declare.ts";
+import { command, noun, text, usageError } from "#cli/declare.ts";
 
 const options = {
   request: text("cli.option.print-request").parse(parseRequest),

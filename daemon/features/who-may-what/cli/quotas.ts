@@ -1,19 +1,19 @@
 // Command `quota`.
 import {
   amount,
+  type Context,
   choice,
   command,
-  type Context,
   flag,
   noun,
-  onlyIfSet,
   type Output,
+  onlyIfSet,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { spans } from "../../../domain/calendar.ts";
-import { beyondQuotaChoices } from "../../../domain/limits/quota.ts";
-import { formatIsoDay } from "../../../words/clicks.ts";
+} from "#cli/declare.ts";
+import { spans } from "#domain/calendar.ts";
+import { beyondQuotaChoices } from "#domain/limits/quota.ts";
+import { formatIsoDay } from "#words/money/clicks.ts";
 import type { QuotaLineView } from "../routes/quotas.ts";
 import { hintAtDepartment } from "./class-hint.ts";
 

@@ -1,6 +1,6 @@
 // Command `right`: what the people of a group may do at printers.
-import { choice, command, noun, type Say, text } from "../../../cli/declare.ts";
-import { listTicks, printerFunctions, type Tick } from "../../../domain/limits/access-right.ts";
+import { choice, command, noun, type Say, text } from "#cli/declare.ts";
+import { listTicks, printerFunctions, type Tick } from "#domain/limits/access-right.ts";
 import { readRightsRow } from "../rights-row.ts";
 import type { RightsRow } from "../routes/rights.ts";
 import { hintAtDepartment } from "./class-hint.ts";

@@ -1,16 +1,16 @@
 // The `rule` commands, which manage print rules. A rule is entered as conditions, such as `pages>50
 // group=students`, and an action, such as `two-sided`.
 import {
-  command,
   type Command,
   type Context,
+  command,
   type Lines,
   noun,
   parseAmount,
   text,
   usageError,
-} from "../../../cli/declare.ts";
-import { jobSources } from "../../../domain/jobs/job.ts";
+} from "#cli/declare.ts";
+import { jobSources } from "#domain/jobs/job.ts";
 import type { RulesView } from "../routes/rules.ts";
 
 type Rule = RulesView["rules"][number];

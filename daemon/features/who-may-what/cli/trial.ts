@@ -1,10 +1,10 @@
 // Command `trial`.
-import { choice, command, type Context, flag, numeric, text, usageError } from "../../../cli/declare.ts";
-import { parsePurse } from "../../../cli/purses.ts";
-import { trialSizes } from "../../../domain/jobs/release-step.ts";
-import { parseTimestamp } from "../../../runtime/clock.ts";
+import { type Context, choice, command, flag, numeric, text, usageError } from "#cli/declare.ts";
+import { parsePurse } from "#cli/purses.ts";
+import { trialSizes } from "#domain/jobs/release-step.ts";
+import { parseTimestamp } from "#runtime/clock.ts";
+import { momentOf } from "#runtime/days.ts";
 import type { TrialView } from "../routes/trial.ts";
-import { momentOf } from "../../../runtime/days.ts";
 
 export const trialCommands = command("trial <login>", {
   options: {

@@ -1,7 +1,7 @@
 // API routes for a budget's members and what they spent: for operators, and for the budget's head.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { moneyOut, shareStanding, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { moneyOut, shareStanding, time, typedLogin } from "#http/schemas/shapes.ts";
 import { budgetParams, budgetView } from "./budgets.ts";
 
 const memberParams = budgetParams.extend({ login: typedLogin });

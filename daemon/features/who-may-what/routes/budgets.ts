@@ -1,10 +1,11 @@
 // API routes for the budgets of departments and activities.
 import { z } from "zod";
-import { refillWays } from "../../../domain/limits/budget.ts";
-import { budgetProspects } from "../../../domain/limits/budget-outlook.ts";
-import { spans } from "../../../domain/calendar.ts";
-import { budgetKinds } from "../../../domain/limits/purse.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { spans } from "#domain/calendar.ts";
+import { refillWays } from "#domain/limits/budget.ts";
+import { budgetProspects } from "#domain/limits/budget-outlook.ts";
+import { budgetKinds } from "#domain/limits/purse.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
 import {
   amount,
   done,
@@ -14,9 +15,8 @@ import {
   text,
   typedLogin,
   version,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 import { quotaLine } from "./quotas.ts";
-import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const kind = z.enum(budgetKinds);
 export const budgetParams = z.object({ kind, name: text });
@@ -180,7 +180,7 @@ export const budgetRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "local.change",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params: budgetParams,
@@ -193,7 +193,7 @@ export const budgetRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "money.correct",
-    freshProof: "never",
+    reauthentication: "never",
     approval: "never",
     repeat: "by-key",
     params: budgetParams,

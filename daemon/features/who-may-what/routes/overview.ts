@@ -1,7 +1,7 @@
 // The overview of who may do what: for each group its settings, and what they come to for its people.
 import { z } from "zod";
-import { spans } from "../../../domain/calendar.ts";
-import { printerFunctions } from "../../../domain/limits/access-right.ts";
+import { spans } from "#domain/calendar.ts";
+import { printerFunctions } from "#domain/limits/access-right.ts";
 import {
   caveats,
   detailKinds,
@@ -9,10 +9,10 @@ import {
   settingSubjects,
   termTopics,
   winnerKinds,
-} from "../../../domain/limits/print-terms.ts";
-import { budgetKinds } from "../../../domain/limits/purse.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, purse, queryBoolean, sharedMark, version } from "../../../http/schemas/shapes.ts";
+} from "#domain/limits/print-terms.ts";
+import { budgetKinds } from "#domain/limits/purse.ts";
+import { defineRoutes } from "#http/route.ts";
+import { count, moneyOut, purse, queryBoolean, sharedMark, version } from "#http/schemas/shapes.ts";
 import { payerView } from "./payers.ts";
 import { printTerms, somePrintTerms } from "./print-terms.ts";
 import { quotaView } from "./quotas.ts";

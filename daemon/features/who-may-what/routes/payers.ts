@@ -1,8 +1,8 @@
 // API routes for who pays for a group or a person, and for the purses that a person has.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, purse, purseStanding, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
-import { pageQuery } from "../../../http/schemas/lists.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { pageQuery } from "#http/schemas/lists.ts";
+import { done, purse, purseStanding, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 const kind = z.enum(["user", "group"]);
 /** Login of a user, or the name of a group. */

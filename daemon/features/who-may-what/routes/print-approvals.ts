@@ -1,8 +1,8 @@
 // The routes by which a person asks for the approval of a print, and an approver answers.
 import { z } from "zod";
-import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, jobId, moneyOut, printerName, purse, text, time } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { colorEstimated } from "#http/schemas/color-estimated.ts";
+import { done, jobId, moneyOut, printerName, purse, text, time } from "#http/schemas/shapes.ts";
 
 const job = jobId;
 

@@ -1,6 +1,6 @@
 // The schemas of what sample jobs say of a person or a group. `daemon/domain/limits/print-terms.ts` explains the fields.
 import { z } from "zod";
-import { payerKinds } from "../../../domain/limits/print-terms.ts";
+import { payerKinds } from "#domain/limits/print-terms.ts";
 import { quotaView } from "./quotas.ts";
 
 const title = z.string().exactOptional();

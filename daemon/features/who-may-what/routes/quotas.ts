@@ -1,9 +1,9 @@
 // API routes for quotas, and for the activities (projects or cost centres) to which a user may charge jobs.
 import { z } from "zod";
-import { spans } from "../../../domain/calendar.ts";
-import { beyondQuotaChoices, quotaUnits } from "../../../domain/limits/quota.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { done, text, version } from "../../../http/schemas/shapes.ts";
+import { spans } from "#domain/calendar.ts";
+import { beyondQuotaChoices, quotaUnits } from "#domain/limits/quota.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { done, text, version } from "#http/schemas/shapes.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
 /** Login of a user, or the name of a group, a department or an activity. */

@@ -1,9 +1,9 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
-import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/limits/access-right.ts";
-import { caveats } from "../../../domain/limits/print-terms.ts";
-import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
+import { maxPrintersPerRightChange, printerFunctions } from "#domain/limits/access-right.ts";
+import { caveats } from "#domain/limits/print-terms.ts";
+import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { printerName, text, typedLogin } from "#http/schemas/shapes.ts";
 import { nextPage } from "./print-terms.ts";
 
 const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());

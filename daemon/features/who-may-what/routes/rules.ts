@@ -1,25 +1,25 @@
 // Print rules, and their simulation on past jobs.
 import { z } from "zod";
-import { jobSources } from "../../../domain/jobs/job.ts";
-import { ineffectiveReasons } from "../../../domain/limits/ineffective-rule.ts";
-import { maxRules, maxNamesInCondition } from "../../../domain/limits/print-rule.ts";
-import { unrecordedFacts } from "../../../domain/limits/rule-trial.ts";
-import { maxWatermarkMessageLength } from "../../../domain/jobs/watermark.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { hours } from "../../../http/schemas/hours.ts";
+import { jobSources } from "#domain/jobs/job.ts";
+import { maxWatermarkMessageLength } from "#domain/jobs/watermark.ts";
+import { ineffectiveReasons } from "#domain/limits/ineffective-rule.ts";
+import { maxNamesInCondition, maxRules } from "#domain/limits/print-rule.ts";
+import { unrecordedFacts } from "#domain/limits/rule-trial.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { hours } from "#http/schemas/hours.ts";
 import {
   amount,
+  byName,
   groupName,
   login,
+  maxSettingsBodyBytes,
   moneyOut,
   printerName,
   queueName,
   text,
   time,
   version,
-  byName,
-  maxSettingsBodyBytes,
-} from "../../../http/schemas/shapes.ts";
+} from "#http/schemas/shapes.ts";
 
 const count = z.int().min(0).max(1_000_000);
 const names = z.array(text).min(1).max(maxNamesInCondition);

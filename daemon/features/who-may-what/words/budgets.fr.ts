@@ -1,6 +1,6 @@
 // French texts for budgets, and for who pays.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { budgets as english } from "./budgets.en.ts";
 
 export const budgets: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 // French texts for the steps of a release, the ways out of a refusal, and the trial.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { explanations as english } from "./explanations.en.ts";
 
 export const explanations: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 // French texts for the pages that quotas offer.
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { offeredPages as english } from "./offered-pages.en.ts";
 
 export const offeredPages: Translation<typeof english> = {

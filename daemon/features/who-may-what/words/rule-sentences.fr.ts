@@ -1,6 +1,6 @@
 // French texts of a print rule as a sentence. Words in square brackets can be pressed in the console.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { ruleSentences as english } from "./rule-sentences.en.ts";
 
 export const ruleSentences: Translation<typeof english> = {

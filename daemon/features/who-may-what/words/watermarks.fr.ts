@@ -1,6 +1,6 @@
 // French texts for watermarks.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { watermarks as english } from "./watermarks.en.ts";
 
 export const watermarks: Translation<typeof english> = {

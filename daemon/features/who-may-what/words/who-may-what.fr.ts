@@ -1,6 +1,6 @@
 // French texts of the page "Who may do what". No sentence depends on the number or gender of a group's name.
 
-import type { Translation } from "../../../words/shape.ts";
+import type { Translation } from "#words/shape.ts";
 import type { whoMayWhat as english } from "./who-may-what.en.ts";
 
 export const whoMayWhat: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 // Builds the attributes of an event notification (RFC 3995 §9): the subscription, the event, and the state of
 // the job or queue.
-import { isEnded } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
+import { isEnded } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
 import {
   attribute,
   boolean,
@@ -13,16 +13,16 @@ import {
   setOf,
   text,
   uri,
-} from "../../../ipp-protocol/build.ts";
-import { jobStates, printerStates } from "../../../ipp-protocol/codes.ts";
-import { type Attribute, type Group, tags } from "../../../ipp-protocol/message.ts";
-import { fill, type Key } from "../../../words/index.ts";
+} from "#ipp-protocol/build.ts";
+import { jobStates, printerStates } from "#ipp-protocol/codes.ts";
+import { type Attribute, type Group, tags } from "#ipp-protocol/message.ts";
+import { fill, type Key } from "#words/index.ts";
+import { titleForClients } from "../caller-job-access.ts";
 import { stateForClient } from "../client-quirks.ts";
 import { truncateUtf8 } from "../responses.ts";
 import { queuePath } from "../target.ts";
 import type { QueueEvent } from "./events.ts";
 import type { EventNotification, Subscription } from "./subscriptions.ts";
-import { titleForClients } from "../caller-job-access.ts";
 
 /**
  * Builds the event notification group for a subscriber. `base` is `ipp://host:port` as this client reaches

@@ -1,7 +1,7 @@
 // Passes events of print queues on to IPP subscriptions. All IPP listeners of a box share the same
 // subscriptions, so one made over ipp also works over ipps.
-import type { QueueName } from "../../../domain/ids.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { PrintService } from "../print-service-interface.ts";
 import { createQueueCountCache, type QueueCount } from "../queue-counts.ts";
 import { QueueEvents } from "./events.ts";

@@ -1,9 +1,9 @@
 // Parses a group of subscription attributes into a request, or returns the IPP status that refuses it (RFC
 // 3995 §5.3).
-import { defined } from "../../../domain/defined.ts";
-import { findAttribute, firstValueOf, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import type { Group } from "../../../ipp-protocol/message.ts";
+import { defined } from "#domain/defined.ts";
+import { findAttribute, firstValueOf, numberOf, textOf, textsOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import type { Group } from "#ipp-protocol/message.ts";
 import { type EventName, eventNames } from "./events.ts";
 import type { SubscriptionRequest } from "./subscriptions.ts";
 

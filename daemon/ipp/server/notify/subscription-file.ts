@@ -2,9 +2,9 @@
 // subscription made just before a crash may be lost; its client gets "not found" and subscribes again.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
-import { isName, type QueueName, type UserId } from "../../../domain/ids.ts";
-import { writeBehind } from "../../../runtime/files.ts";
-import type { Log } from "../../../runtime/log.ts";
+import { isName, type QueueName, type UserId } from "#domain/ids.ts";
+import { writeBehind } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { eventNames } from "./events.ts";
 
 const storedSubscriptionSchema = z.object({

@@ -1,11 +1,11 @@
 // The operations Cancel-Job, Cancel-My-Jobs, Cancel-Jobs, Hold-Job and Release-Job. A client cannot release a
 // job that is waiting for its owner's card.
-import { isEnded } from "../../../domain/jobs/job.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { numbersOf, textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { isEnded } from "#domain/jobs/job.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { numbersOf, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
 import { actorOfCall, isCallersJob } from "../call-identity.ts";
+import { findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import { type Hold, holdKeywordOf, holdsOffered, toHoldFields } from "../job-template-reader.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";

@@ -1,7 +1,7 @@
 // The operations on a job's single document (PWG 5100.5). For other people's jobs, only the document's number
 // and state are shown.
-import { impressionsInCopy } from "../../../domain/jobs/document.ts";
-import type { JobState } from "../../../domain/jobs/job.ts";
+import { impressionsInCopy } from "#domain/jobs/document.ts";
+import type { JobState } from "#domain/jobs/job.ts";
 import {
   enumeration,
   group,
@@ -14,12 +14,12 @@ import {
   outOfBand,
   textOf,
   uri,
-} from "../../../ipp-protocol/build.ts";
-import { documentStates, statuses } from "../../../ipp-protocol/codes.ts";
-import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { baseUriOf } from "../job-attributes.ts";
-import { titleForClients } from "../caller-job-access.ts";
+} from "#ipp-protocol/build.ts";
+import { documentStates, statuses } from "#ipp-protocol/codes.ts";
+import { type Group, tags } from "#ipp-protocol/message.ts";
 import { actorOfCall, mayAccessJob } from "../call-identity.ts";
+import { titleForClients } from "../caller-job-access.ts";
+import { baseUriOf } from "../job-attributes.ts";
 import type { JobView } from "../print-service-interface.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";

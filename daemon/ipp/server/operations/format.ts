@@ -1,11 +1,11 @@
 // Determines a document's format, from what the client declared or from its first bytes.
-import { type DocumentFormat, xpsFormat } from "../../../domain/jobs/document.ts";
-import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type RecognizedDocument, recognizeDocument } from "../../../printing/documents/format-detection.ts";
-import { refuseMediaType } from "../../../printing/documents/unprintable-kinds.ts";
+import { type DocumentFormat, xpsFormat } from "#domain/jobs/document.ts";
+import { formatAsOriginal } from "#domain/jobs/driver-passthrough.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type RecognizedDocument, recognizeDocument } from "#printing/documents/format-detection.ts";
+import { refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
 import type { QueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";

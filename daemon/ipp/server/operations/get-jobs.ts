@@ -1,17 +1,17 @@
 // The operations Get-Jobs and Get-Job-Attributes. For other people's jobs, only the number and state are
 // shown.
-import { isEnded, type JobState } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { booleanOf, findAttribute, numberOf, numbersOf, textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import type { Group } from "../../../ipp-protocol/message.ts";
-import { buildJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { isEnded, type JobState } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { booleanOf, findAttribute, numberOf, numbersOf, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import type { Group } from "#ipp-protocol/message.ts";
+import { inTurns } from "#runtime/event-loop.ts";
 import { isCallersJob } from "../call-identity.ts";
+import { buildJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type IppResponse, okResponse, statusResponse, unsupportedAttributeResponse } from "../responses.ts";
 import { findAddressedJob, isAddressedJob } from "./target-job.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
 
 /** Get-Job-Attributes: describes one job, as far as the caller may see it. */
 export function getJobAttributes(call: Call, context: IppContext): IppResponse {

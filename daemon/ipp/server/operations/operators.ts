@@ -1,11 +1,11 @@
 // Administrators' operations on a queue and its jobs (RFC 8011 §4.2.7–9, RFC 3380, RFC 3998). Pausing or
 // closing a queue applies at every box and survives restarts.
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { group, numberOf, outOfBand, textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { tags } from "../../../ipp-protocol/message.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { group, numberOf, outOfBand, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import type { JobView, QueueChange } from "../print-service-interface.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {

@@ -1,8 +1,8 @@
 // Print-URI and Send-URI (RFC 8011 §4.2.2, §4.3.2). They work like Print-Job and Send-Document, except that
 // the box fetches the document from the client.
 
-import { textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
+import { textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
 import { fetchDocument } from "../reference/fetch.ts";
 import { parseDocumentUri } from "../reference/reference.ts";
 import type { Call, IppContext } from "../request-validation.ts";

@@ -1,15 +1,15 @@
 // The operations Get-Printer-Attributes and Identify-Printer, and the CUPS operations that list a print
 // server's queues (used by ChromeOS, `lp -h` and BrowsePoll).
 
-import { personalQueueName, type Queue } from "../../../domain/printers/printing.ts";
-import { group, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { trustsNamesFrom } from "../../../printing/jobs/job-sender.ts";
-import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
+import { personalQueueName, type Queue } from "#domain/printers/printing.ts";
+import { group, numberOf, textOf, textsOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Group, tags } from "#ipp-protocol/message.ts";
+import { trustsNamesFrom } from "#printing/jobs/job-sender.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { baseUriOf } from "../job-attributes.ts";
-import { capabilityAttributes } from "../printer/capability-attributes.ts";
 import type { PrinterAttribute, PrinterSubject } from "../printer/attribute-types.ts";
+import { capabilityAttributes } from "../printer/capability-attributes.ts";
 import { derivePrinterUuid, identityAttributes } from "../printer/identity.ts";
 import { templateAttributes } from "../printer/job-template-attributes.ts";
 import { subscriptionSupportAttributes } from "../printer/notify.ts";

@@ -1,10 +1,10 @@
 // Set-Job-Attributes (RFC 3380 §4.2): changes how a waiting job is printed. The request is applied completely
 // or not at all.
-import { plainTicket, type Ticket } from "../../../domain/jobs/document.ts";
-import { isEnded } from "../../../domain/jobs/job.ts";
-import { outOfBand, textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { isEnded } from "#domain/jobs/job.ts";
+import { outOfBand, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { actorOfCall } from "../call-identity.ts";
 import { holdKeywordOf, readTicket, settableJobAttributes, toHoldFields } from "../job-template-reader.ts";
 import type { JobChange } from "../print-service-interface.ts";

@@ -1,16 +1,16 @@
 // The operations Validate-Job, Print-Job, Create-Job, Send-Document and Close-Job. They only accept the job;
 // permissions and money are checked when it is released.
 
-import { defined } from "../../../domain/defined.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import { type Job, pickCarriedFields } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { booleanOf, group, textOf } from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
-import { readJobPassword } from "../job-password.ts";
+import { defined } from "#domain/defined.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { type Job, pickCarriedFields } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { booleanOf, group, textOf } from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { senderOfCall } from "../call-identity.ts";
+import { readJobPassword } from "../job-password.ts";
 import { readTicket } from "../job-template-reader.ts";
 import type { IppSubmission } from "../print-service-interface.ts";
 import { getQueueOffer, type QueueOffer } from "../queue-capabilities.ts";

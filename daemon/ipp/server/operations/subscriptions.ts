@@ -1,8 +1,8 @@
 // The operations that manage subscriptions and return their notifications (RFC 3995 §11, RFC 3996). Other
 // people's subscriptions and jobs stay hidden.
-import { defined } from "../../../domain/defined.ts";
-import { isEnded } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
+import { defined } from "#domain/defined.ts";
+import { isEnded } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
 import {
   attribute,
   enumeration,
@@ -14,12 +14,12 @@ import {
   numbersOf,
   setOf,
   uri,
-} from "../../../ipp-protocol/build.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { chooseIppLanguage } from "../language.ts";
-import { baseUriOf } from "../job-attributes.ts";
+} from "#ipp-protocol/build.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
+import { type Group, tags } from "#ipp-protocol/message.ts";
 import { callerOf, mayAccessJob } from "../call-identity.ts";
+import { baseUriOf } from "../job-attributes.ts";
+import { chooseIppLanguage } from "../language.ts";
 import { buildNotificationGroup } from "../notify/notification.ts";
 import { parseSubscriptionRequest } from "../notify/subscription-attributes.ts";
 import type { Subscription } from "../notify/subscriptions.ts";

@@ -1,13 +1,13 @@
 // Finds the job that a request refers to, and checks whether the caller may change it.
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { group } from "../../../ipp-protocol/build.ts";
-import { operations, statuses } from "../../../ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { group } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { mayAccessJob } from "../call-identity.ts";
 import type { ClientJobState } from "../client-quirks.ts";
 import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
-import { mayAccessJob } from "../call-identity.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type IppResponse, okResponse, refusalResponse, statusResponse, translated } from "../responses.ts";

@@ -1,7 +1,7 @@
 // Types and helpers for declaring the attributes of IPP's Printer object. Each attribute is computed from a
 // `PrinterSubject`, which holds all that is known about the queue.
-import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
-import type { Language } from "../../../words/index.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import type { Language } from "#words/index.ts";
 import type { IppLanguages } from "../language.ts";
 import type { QueueOffer } from "../queue-capabilities.ts";
 import type { AttributeDeclaration } from "../requested-attributes.ts";

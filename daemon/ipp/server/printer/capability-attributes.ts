@@ -1,17 +1,8 @@
 // IPP printer attributes that describe a queue's capabilities and document formats.
 
-import {
-  attribute,
-  boolean,
-  integer,
-  keyword,
-  mime,
-  outOfBand,
-  range,
-  setOf,
-} from "../../../ipp-protocol/build.ts";
-import { operations } from "../../../ipp-protocol/codes.ts";
-import { tags } from "../../../ipp-protocol/message.ts";
+import { attribute, boolean, integer, keyword, mime, outOfBand, range, setOf } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { compressions } from "../compression.ts";
 import { maxJobPasswordLength, passwordEncryptions, takesPasswords } from "../job-password.ts";
 import { jobTemplateNames, settableJobAttributes } from "../job-template-reader.ts";

@@ -1,7 +1,7 @@
 // Attributes that identify a queue and its addresses.
 import { createHash } from "node:crypto";
-import { attribute, nameValue, outOfBand, setOf, text, uri } from "../../../ipp-protocol/build.ts";
-import { tags } from "../../../ipp-protocol/message.ts";
+import { attribute, nameValue, outOfBand, setOf, text, uri } from "#ipp-protocol/build.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { truncateUtf8 } from "../responses.ts";
 import { declareDescription, type PrinterAttribute, type PrinterSubject } from "./attribute-types.ts";
 

@@ -1,9 +1,10 @@
 // Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): the options that a job may have at this queue,
 // and their defaults. Clients show users what is listed here, so only options that Quoin passes on to a
 // printer are listed.
-import { nameSizeRange } from "../../../domain/jobs/custom-sizes.ts";
-import { finishesOf, finishNumbers } from "../../../domain/jobs/finishings.ts";
-import { orientations, plainPaper } from "../../../domain/jobs/print-options.ts";
+
+import { finishesOf, finishNumbers } from "#domain/jobs/options/finishings.ts";
+import { orientations, plainPaper } from "#domain/jobs/options/print-options.ts";
+import { nameSizeRange } from "#domain/jobs/paper/custom-sizes.ts";
 import {
   boolean,
   collection,
@@ -13,13 +14,13 @@ import {
   outOfBand,
   range,
   setOf,
-} from "../../../ipp-protocol/build.ts";
+} from "#ipp-protocol/build.ts";
 import {
   collationKeywords,
   finishingNumbers,
   noFinishing,
   orientationNumber,
-} from "../../../ipp-protocol/finishings.ts";
+} from "#ipp-protocol/finishings.ts";
 import {
   defaultMargin,
   keywordOrName,
@@ -28,8 +29,8 @@ import {
   mediaColRange,
   mediaSize,
   mediaSizeRange,
-} from "../../../ipp-protocol/media.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+} from "#ipp-protocol/media.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { coverSheets, holdsOffered, sidesOffered } from "../job-template-reader.ts";
 import {
   declareChoice,

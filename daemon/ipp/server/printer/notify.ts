@@ -1,6 +1,6 @@
 // Attributes for subscriptions (RFC 3995 §6, RFC 3996 §6).
-import { integer, keyword, range, setOf } from "../../../ipp-protocol/build.ts";
-import { tags } from "../../../ipp-protocol/message.ts";
+import { integer, keyword, range, setOf } from "#ipp-protocol/build.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { eventNames } from "../notify/events.ts";
 import { defaultEvents, maxEvents } from "../notify/subscription-attributes.ts";
 import { eventLifeSeconds, leaseSeconds } from "../notify/subscriptions.ts";

@@ -1,7 +1,7 @@
 // Printer attributes for clients that render to raster themselves: phones and other driverless systems. They
 // list the colour types and resolutions that all of the queue's printers accept.
-import { attribute, keyword, setOf } from "../../../ipp-protocol/build.ts";
-import { type Attribute, type Resolution, tags } from "../../../ipp-protocol/message.ts";
+import { attribute, keyword, setOf } from "#ipp-protocol/build.ts";
+import { type Attribute, type Resolution, tags } from "#ipp-protocol/message.ts";
 import {
   declareDescription,
   declareTemplate,

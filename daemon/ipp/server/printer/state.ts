@@ -1,19 +1,10 @@
 // Attributes for the state of a queue and its printers.
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
-import {
-  boolean,
-  dateTime,
-  enumeration,
-  integer,
-  keyword,
-  setOf,
-  text,
-  uri,
-} from "../../../ipp-protocol/build.ts";
-import { printerStates } from "../../../ipp-protocol/codes.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
-import { say } from "../../../words/index.ts";
-import { reasonSentence, reasonsSentence } from "../../../words/reasons.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import { boolean, dateTime, enumeration, integer, keyword, setOf, text, uri } from "#ipp-protocol/build.ts";
+import { printerStates } from "#ipp-protocol/codes.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { say } from "#words/index.ts";
+import { reasonSentence, reasonsSentence } from "#words/reasons.ts";
 import { computeQueueState } from "../queue-state.ts";
 import { truncateUtf8 } from "../responses.ts";
 import { declareDescription, type PrinterAttribute, type PrinterSubject } from "./attribute-types.ts";

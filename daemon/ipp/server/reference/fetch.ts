@@ -2,7 +2,7 @@
 // host the URI names. Otherwise any client could make the box read and print things that only the box can
 // reach (SSRF).
 import { type IncomingMessage, request } from "node:http";
-import { statuses } from "../../../ipp-protocol/codes.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
 import { DocumentError } from "../responses.ts";
 import { fetchByFtp } from "./ftp.ts";
 import type { DocumentReference } from "./reference.ts";

@@ -1,6 +1,6 @@
 // Parses the `document-uri` of a Print-URI or Send-URI request.
 import { isIP } from "node:net";
-import { statuses } from "../../../ipp-protocol/codes.ts";
+import { statuses } from "#ipp-protocol/codes.ts";
 
 /** RFC 8011 §5.4.27 requires ftp for printing by reference. */
 export const documentUriSchemes = ["ftp", "http"] as const;

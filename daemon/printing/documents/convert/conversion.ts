@@ -1,31 +1,31 @@
 // Converts a document for a printer that does not accept its format. The result is complete and checked
 // before any of it is sent.
-import { type ConversionSpec, isRasterRewrite } from "../../../domain/jobs/conversion-plan.ts";
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
-import { isRaster, type RasterFormat } from "../../../domain/printers/raster.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import type { Random } from "../../../runtime/random.ts";
+import { type ConversionSpec, isRasterRewrite } from "#domain/jobs/conversion-plan.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { isRaster, type RasterFormat } from "#domain/printers/raster.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Random } from "#runtime/random.ts";
+import { createDocumentQueue } from "../document-queue.ts";
 import { stripDriverCommands } from "../driver-files/strip-job-commands.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+import { estimateConversion } from "../memory-needs.ts";
 import { Scratch } from "./encrypted-temp-file.ts";
 import {
   type GhostscriptRun,
   needsLandscape,
   planGhostscriptRuns,
-  planStampedRuns,
   planGrayPictures,
+  planStampedRuns,
 } from "./ghostscript.ts";
 import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
 import { type ConversionTools, findConversionTools } from "./installed-converters.ts";
-import { repeatRasterCopies } from "./raster-copies.ts";
+import { hasNamedInks } from "./named-inks.ts";
+import { repeatRasterCopies } from "./raster/raster-copies.ts";
+import { rewriteRaster } from "./raster/rewrite-raster.ts";
 import { type PclOrder, rewritePcl5 } from "./rewrite-pcl5.ts";
 import { rewritePclXl } from "./rewrite-pclxl.ts";
-import { rewriteRaster } from "./rewrite-raster.ts";
-import { hasNamedInks } from "./named-inks.ts";
-import { createDocumentQueue } from "../document-queue.ts";
-import { estimateConversion } from "../memory-needs.ts";
 
 export interface SourceDocument {
   /** The document's MIME type; PDF if omitted. */

@@ -1,18 +1,14 @@
 // Converts a document to PDF between release and delivery, if the spool keeps no PDF of it. A second conversion
 // can draw something different, so the pages are compared with those that were priced.
-import {
-  type DocumentFacts,
-  type DocumentFormat,
-  packFacts,
-  toPrintFormat,
-} from "../../../domain/jobs/document.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { Fault, isFault } from "../../../runtime/faults.ts";
-import type { Deliver } from "../../jobs/release.ts";
+
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { type DocumentFacts, type DocumentFormat, packFacts, toPrintFormat } from "#domain/jobs/document.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Deliver } from "#printing/jobs/release.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
 import { type HeldDocument, streamHeldDocument } from "../inspect/held-document.ts";
-import type { Conversion, ConvertedDocument } from "./conversion.ts";
 import type { Inspection } from "../inspect/inspector-pool.ts";
+import type { Conversion, ConvertedDocument } from "./conversion.ts";
 
 type Order = Parameters<Deliver>[0];
 type ReservedFacts = Pick<Reservation, "facts">;

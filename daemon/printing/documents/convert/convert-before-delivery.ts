@@ -1,22 +1,22 @@
 // Converts a document before delivery if its printer needs that. Nothing is sent or recorded until conversion
 // is complete, so after a failure the job stays held and is not charged. The result waits in an unlinked
 // file, encrypted with a key that only this process has.
-import type { Accounting } from "../../../accounting.ts";
+import type { Accounting } from "#accounting.ts";
+import { defined } from "#domain/defined.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import {
   type ConversionSpec,
   isRasterRewrite,
   listRequiredEngines,
   type PrintPlan,
   planPrint,
-} from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
-import { copiesOf, passThroughFormats } from "../../../domain/jobs/document.ts";
-import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
-import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { Delivery } from "../../jobs/delivery.ts";
-import type { Deliver } from "../../jobs/release.ts";
-import type { PrintOrder } from "../../printers/drivers/driver-interface.ts";
+} from "#domain/jobs/conversion-plan.ts";
+import { copiesOf, passThroughFormats } from "#domain/jobs/document.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Delivery } from "#printing/jobs/delivery.ts";
+import type { Deliver } from "#printing/jobs/release.ts";
+import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { Conversion } from "./conversion.ts";
 import { type ToPdf, withPdf } from "./convert-at-release.ts";
 
@@ -94,7 +94,7 @@ export function withConversion(
       return rewriteAndDeliver(plan, order, ...rest);
     // Deliver without conversion if none is needed, or if the printer seems to lack something that the job
     // needs. The printer driver then checks the printer's current capabilities once more
-    // (`daemon/printing/printers/drivers/ipp.ts`).
+    // (`daemon/printing/printers/drivers/ipp/ipp.ts`).
     if ("lacks" in plan) return deliver(order, ...rest);
     const { making: conversionOrder, printerTicket, format } = plan;
     if (!conversionOrder)

@@ -1,7 +1,7 @@
 // The interface and the limits of a converter to PDF.
-import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { Sandbox } from "../../../runtime/sandbox.ts";
+import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Sandbox } from "#runtime/sandbox.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
 import type { ConverterLimits } from "./converter-program.ts";

@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { constants } from "node:os";
 import type { Readable } from "node:stream";
-import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
+import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "#runtime/sandbox.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 
 export interface ConverterLimits {

@@ -3,10 +3,10 @@
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { readdir, statfs, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { Fault } from "../../../runtime/faults.ts";
-import type { Random } from "../../../runtime/random.ts";
-import { close, type Descriptor, diskFault, open, readUpTo, writeAll } from "../../spool/disk.ts";
-import { chunkBytes, openChunk, SealedBytes, sealedChunkBytes } from "../../spool/format.ts";
+import { close, type Descriptor, diskFault, open, readUpTo, writeAll } from "#printing/spool/disk.ts";
+import { chunkBytes, EncryptedBytes, encryptedChunkBytes, openChunk } from "#printing/spool/format.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Random } from "#runtime/random.ts";
 
 /** Writes are batched, because a system call per chunk would cost more than encrypting it. */
 const batchBytes = 1024 * 1024;
@@ -31,7 +31,7 @@ export class Scratch {
   readonly #directory: string;
   readonly #limits: ScratchLimits;
   readonly #key: KeyObject;
-  readonly #out: SealedBytes;
+  readonly #out: EncryptedBytes;
   #written = 0;
   #nextSpaceCheckAt = 0;
   bytes = 0;
@@ -40,7 +40,7 @@ export class Scratch {
     this.#file = file;
     this.#directory = directory;
     this.#key = key;
-    this.#out = new SealedBytes(key);
+    this.#out = new EncryptedBytes(key);
     this.#limits = limits;
   }
 
@@ -73,8 +73,8 @@ export class Scratch {
   async *read(start = 0, end = this.bytes): AsyncGenerator<Uint8Array> {
     for (let index = Math.floor(start / chunkBytes); index * chunkBytes < end; index++) {
       const offset = index * chunkBytes;
-      const length = Math.min(this.bytes - offset, chunkBytes) + sealedChunkBytes - chunkBytes;
-      const sealed = await readUpTo(this.#file, index * sealedChunkBytes, length);
+      const length = Math.min(this.bytes - offset, chunkBytes) + encryptedChunkBytes - chunkBytes;
+      const sealed = await readUpTo(this.#file, index * encryptedChunkBytes, length);
       const plain = openChunk(this.#key, index, sealed);
       if (!plain)
         throw new Fault("data-damaged", "what was made for a printer does not read back", { retry: "later" });

@@ -3,12 +3,12 @@
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { closeSync } from "node:fs";
-import { openPipe, readInBatches } from "../../../runtime/batched-output.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
-import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import { openPipe, readInBatches } from "#runtime/logs/batched-output.ts";
+import { createMemoryFault } from "#runtime/memory-queue.ts";
+import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "#runtime/sandbox.ts";
 import { type GhostscriptRun, sideDoneMarker } from "./ghostscript.ts";
-import { createMemoryFault } from "../../../runtime/memory-turns.ts";
 
 export interface GhostscriptParts {
   readonly gs: string;

@@ -1,8 +1,8 @@
 // Builds Ghostscript's arguments for each conversion (see Use.htm and Devices.htm in its manual). Pure;
 // `daemon/printing/documents/convert/ghostscript-run.ts` runs them. Pages are fitted with `-dPSFitPage`,
 // because with `-dPDFFitPage` Ghostscript 10.0 shifts cropped pages and cuts part of them off.
-import type { ConversionSpec, TargetFormat } from "../../../domain/jobs/conversion-plan.ts";
-import { backTransform, isRaster, uprightTransform } from "../../../domain/printers/raster.ts";
+import type { ConversionSpec, TargetFormat } from "#domain/jobs/conversion-plan.ts";
+import { backTransform, isRaster, uprightTransform } from "#domain/printers/raster.ts";
 import { buildLayoutProgram } from "./n-up.ts";
 
 /** The line that Ghostscript is made to print on stderr after each side, so that the sides can be counted. */

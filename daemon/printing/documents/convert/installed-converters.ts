@@ -1,9 +1,9 @@
 // Finds the converters that this machine has.
 import { existsSync } from "node:fs";
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import { findProgram, findSandbox, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import { findProgram, findSandbox, hasScratch, type Sandbox } from "#runtime/sandbox.ts";
 import { supportsUnnamedFiles, tmpfsDirectory } from "../inspect/held-document.ts";
-import { sansFont } from "./system-fonts.ts";
+import { sansFont } from "./text/system-fonts.ts";
 
 export interface ConversionTools {
   readonly sandbox: Sandbox;

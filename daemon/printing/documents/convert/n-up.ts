@@ -3,8 +3,8 @@
 // Ghostscript itself wrote, because with PDF input Ghostscript clears the side before each page.
 // Ghostscript's own n-up device is not used, because it leaves half the paper blank.
 
-import { assert } from "../../../domain/bug.ts";
-import type { ConversionSpec } from "../../../domain/jobs/conversion-plan.ts";
+import { assert } from "#domain/bug.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 
 /** Columns and rows for each n-up count, for portrait pages. For landscape pages they are swapped. */
 const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> = {

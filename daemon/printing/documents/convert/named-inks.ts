@@ -1,6 +1,6 @@
 // Finds inks that a document calls by name, such as Magenta or a spot colour. Ghostscript keeps them when it
 // writes grey PDF or PostScript, and a printer that has such an ink prints with it.
-import type { ConversionSpec } from "../../../domain/jobs/conversion-plan.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 
 const singleInk = /\[\/Separation\s*\/(?!(?:Black|None)\s)\S+\s/;
 /** Ghostscript's PostScript cannot set several inks at all: it prints an error page instead. */

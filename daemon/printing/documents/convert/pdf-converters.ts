@@ -3,8 +3,8 @@
 import { constants, existsSync, realpathSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
-import { findProgram, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
+import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
+import { findProgram, hasScratch, type Sandbox } from "#runtime/sandbox.ts";
 
 /** Font of Debian's fonts-dejavu-core. */
 export const textFont = "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf";

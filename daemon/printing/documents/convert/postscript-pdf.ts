@@ -1,5 +1,6 @@
 // Converts PostScript to PDF with Ghostscript.
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { usualPaper } from "#words/place-usage.ts";
 import {
   buildTolerantRun,
   readReportedSettings,
@@ -9,7 +10,6 @@ import {
 import type { HeldDocument } from "../inspect/held-document.ts";
 import type { Converter } from "./converter-interface.ts";
 import { runConverter } from "./converter-program.ts";
-import { usualPaper } from "../../../words/place-usage.ts";
 
 /**
  * The exit code that signals a document without pages. It must be -1 (255), because Ghostscript turns every

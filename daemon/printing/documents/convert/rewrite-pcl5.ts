@@ -1,9 +1,9 @@
 // Rewrites a PCL 5 document so that it requests only the duplex mode, copies and paper that were chosen for
 // the job. This is needed because the document's own commands override the job settings sent to the printer.
-import type { Sides } from "../../../domain/jobs/document.ts";
-import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
-import { fromPclPaperNumber, toPclPaperNumber } from "../inspect/pcl5-page.ts";
-import { Pcl5Syntax, type Pcl5Token } from "../inspect/pcl5-syntax.ts";
+import type { Sides } from "#domain/jobs/document.ts";
+import { sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
+import { fromPclPaperNumber, toPclPaperNumber } from "../inspect/pcl/pcl5-page.ts";
+import { Pcl5Syntax, type Pcl5Token } from "../inspect/pcl/pcl5-syntax.ts";
 
 export interface PclOrder {
   /**

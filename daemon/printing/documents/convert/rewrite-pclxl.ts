@@ -1,8 +1,8 @@
 // Rewrites the duplex mode, copies and paper that a PCL XL document sets, to match those chosen for the job
 // (HP, PCL XL Feature Reference, BeginPage and EndPage).
-import type { Sides } from "../../../domain/jobs/document.ts";
-import { mediaSize } from "../../../domain/jobs/paper-size.ts";
-import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pclxl.ts";
+import type { Sides } from "#domain/jobs/document.ts";
+import { mediaSize } from "#domain/jobs/paper/paper-size.ts";
+import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pcl/pclxl.ts";
 import type { PclOrder } from "./rewrite-pcl5.ts";
 
 const attributeTag = 0xf8;

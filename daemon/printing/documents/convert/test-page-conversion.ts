@@ -1,9 +1,9 @@
 // Converts test pages and calibration prints, which are PDFs, for printers that do not accept PDF.
-import { type ConversionEngine, type PrintPlan, planPrint } from "../../../domain/jobs/conversion-plan.ts";
-import type { PackedFacts } from "../../../domain/jobs/document.ts";
-import { capabilitiesForFormat, type FormatSupport } from "../../../domain/printers/format-support.ts";
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
-import type { PrinterDevice, PrintOrder } from "../../printers/drivers/driver-interface.ts";
+import { type ConversionEngine, type PrintPlan, planPrint } from "#domain/jobs/conversion-plan.ts";
+import type { PackedFacts } from "#domain/jobs/document.ts";
+import { capabilitiesForFormat, type FormatSupport } from "#domain/printers/format-support.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { PrinterDevice, PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
 import type { Conversion } from "./conversion.ts";
 
 const pdf = "application/pdf";

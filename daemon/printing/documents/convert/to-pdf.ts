@@ -1,8 +1,8 @@
 // Converts a document to PDF. The code runs in a sandboxed inspector process, which has no network and little
 // memory. Each converter program that it starts gets tighter limits, and can write only to the inspector's
 // in-memory folder.
-import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type DocumentFormat, officeFormats, xpsFormat } from "#domain/jobs/document.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   type HeldDocument,
   holdDocument,
@@ -10,18 +10,18 @@ import {
   tmpfsDirectory,
 } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
-import { createPwgDecoder } from "../inspect/pwg.ts";
-import { createUrfDecoder } from "../inspect/urf.ts";
-import { convertPngToPdf, createBitmapConverter } from "./bitmap-pdf.ts";
+import { createPwgDecoder } from "../inspect/raster/pwg.ts";
+import { createUrfDecoder } from "../inspect/raster/urf.ts";
 import type { Converter, PdfLimits } from "./converter-interface.ts";
-import { convertHeicToPdf } from "./heic-pdf.ts";
-import { convertJpegToPdf } from "./jpeg-pdf.ts";
-import { convertOfficeToPdf } from "./office-pdf.ts";
+import { convertOfficeToPdf } from "./office/office-pdf.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
+import { convertPngToPdf, createBitmapConverter } from "./pictures/bitmap-pdf.ts";
+import { convertHeicToPdf } from "./pictures/heic-pdf.ts";
+import { convertJpegToPdf } from "./pictures/jpeg-pdf.ts";
+import { convertTiffToPdf } from "./pictures/tiff-pdf.ts";
 import { convertPostScript } from "./postscript-pdf.ts";
-import { convertRasterToPdf } from "./raster-pdf.ts";
-import { convertTextToPdf } from "./text-pdf.ts";
-import { convertTiffToPdf } from "./tiff-pdf.ts";
+import { convertRasterToPdf } from "./raster/raster-pdf.ts";
+import { convertTextToPdf } from "./text/text-pdf.ts";
 import { convertXpsToPdf } from "./xps-pdf.ts";
 
 const readAll = (document: HeldDocument): Uint8Array => document.slice(0, document.length);

@@ -3,10 +3,10 @@
 // silently leaves out a picture that has a colour profile or a format that it does not know.
 import { posix } from "node:path";
 import { unzipSync, zipSync } from "fflate";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sniffFormat } from "../format-detection.ts";
 import type { PdfLimits } from "./converter-interface.ts";
-import { detectUtf16 } from "./text-encoding.ts";
+import { detectUtf16 } from "./text/text-encoding.ts";
 
 /** The parts of a package, by their names in lower case. */
 type Parts = Map<string, Uint8Array>;

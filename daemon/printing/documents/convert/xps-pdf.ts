@@ -2,8 +2,8 @@
 // in-memory folder.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { scratchFolder } from "../../../runtime/sandbox.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { scratchFolder } from "#runtime/sandbox.ts";
 import type { Converter } from "./converter-interface.ts";
 import { runConverter } from "./converter-program.ts";
 

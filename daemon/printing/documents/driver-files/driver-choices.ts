@@ -1,6 +1,6 @@
 // Interprets the names that printer makers give to options and their choices, in PJL and in PostScript
 // feature comments. The names come from the PPD files in Debian's openprinting-ppds. Pure.
-import type { Finish } from "../../../domain/jobs/finishings.ts";
+import type { Finish } from "#domain/jobs/options/finishings.ts";
 
 const switchedOff = /^(?:|0|FALSE|NO|OFF|NOTINSTALLED|[A-Z]+(?:OFF|NO|0)|[A-Z]*NONE)$/;
 const leftToPrinter =

@@ -1,19 +1,20 @@
 // Reads a file produced by a printer driver, which holds both commands and documents. The documents are
 // passed on to have their pages counted. The print settings in the commands are added to the result of that
 // inspection.
-import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
-import { findBlankBacks } from "../../../domain/jobs/blank-backs.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
   packFacts,
   passThroughFormats,
-} from "../../../domain/jobs/document.ts";
-import type { DriverSettings } from "../../../domain/jobs/driver-file.ts";
-import { type Finish, kindOfFinish } from "../../../domain/jobs/finishings.ts";
-import { mediaSize } from "../../../domain/jobs/paper-size.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+} from "#domain/jobs/document.ts";
+import type { DriverSettings } from "#domain/jobs/driver-file.ts";
+import { findBlankBacks } from "#domain/jobs/options/blank-backs.ts";
+import { type Finish, kindOfFinish } from "#domain/jobs/options/finishings.ts";
+import { mediaSize } from "#domain/jobs/paper/paper-size.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type FileSettings, HeaderReader } from "./header-settings.ts";
 import { LearnedPostScript } from "./learned-postscript.ts";
 import { PostScriptReader, WholeLines } from "./postscript-command-filter.ts";

@@ -1,6 +1,7 @@
 // Reads the account that a printer driver wrote into the PJL header or the PostScript setup of its file.
-import { defined } from "../../../domain/defined.ts";
+
 import { isUtf8 } from "node:buffer";
+import { defined } from "#domain/defined.ts";
 
 export interface HeaderAccount {
   readonly account?: string;

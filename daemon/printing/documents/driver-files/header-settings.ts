@@ -1,11 +1,12 @@
 // Reads the settings in the header of a file produced by a printer driver: copies, duplex, paper and
 // greyscale. It also reads the options that only the printer for which the driver was made can carry out.
-import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/jobs/document.ts";
-import type { DriverOption, RemovedCommand } from "../../../domain/jobs/driver-file.ts";
-import type { Finish } from "../../../domain/jobs/finishings.ts";
-import { fromPjlPaper } from "../../printers/drivers/pjl-paper.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type DocumentCommands, maxTicketCopies, type Sides } from "#domain/jobs/document.ts";
+import type { DriverOption, RemovedCommand } from "#domain/jobs/driver-file.ts";
+import type { Finish } from "#domain/jobs/options/finishings.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import { fromPjlPaper } from "#printing/printers/drivers/pjl/pjl-paper.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
 import {
   copiesRequestedBy,
@@ -13,8 +14,8 @@ import {
   isHoldCommand,
   isLearnedName,
   type LearnedPjl,
-  parseLearnedPjl,
   parseHeaderCommands,
+  parseLearnedPjl,
   prescribeVerb,
   removalReasonOf,
 } from "./pjl-command-filter.ts";

@@ -6,7 +6,7 @@ import {
   type DriverCommand,
   isPjlCommand,
   maxDriverCodeLength,
-} from "../../../domain/printers/queue-driver.ts";
+} from "#domain/printers/queue-driver.ts";
 
 type Meaning = DriverCommand["means"];
 

@@ -1,13 +1,13 @@
 // Streams a driver's file to its printer byte for byte, except that unsafe commands are removed and the box's
 // own commands are added.
-import { type DriverCommand, isPjlCommand } from "../../../domain/printers/queue-driver.ts";
+import { type DriverCommand, isPjlCommand } from "#domain/printers/queue-driver.ts";
 import {
   copiesRequestedBy,
   type HeaderCommand,
   isHoldCommand,
   type LearnedPjl,
-  parseLearnedPjl,
   parseHeaderCommands,
+  parseLearnedPjl,
   removalReasonOf,
 } from "./pjl-command-filter.ts";
 import { disarmPostScript, WholeLines } from "./postscript-command-filter.ts";

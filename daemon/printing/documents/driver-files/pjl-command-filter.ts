@@ -1,8 +1,9 @@
 // Parses the commands in a driver's header, and tells which of them must not reach a printer. Names and
 // values are those of HP's PJL Technical Reference Manual, Kyocera's PRESCRIBE manuals and the makers' PPD
 // files in Debian's openprinting-ppds. Pure.
-import { type DriverCommand, isPjlCommand } from "../../../domain/printers/queue-driver.ts";
-import type { RemovedCommand } from "../../../domain/jobs/driver-file.ts";
+
+import type { RemovedCommand } from "#domain/jobs/driver-file.ts";
+import { type DriverCommand, isPjlCommand } from "#domain/printers/queue-driver.ts";
 import type { CommandPiece } from "./splitter.ts";
 
 /**

@@ -1,8 +1,8 @@
 // Reads driver options from the text of a PostScript file, and replaces commands that must not reach a
 // printer with harmless ones. It matches what real drivers write (the PPD files in Debian's
 // openprinting-ppds), so it does not catch deliberately hidden commands. Pure.
-import type { DriverOption, RemovedCommand } from "../../../domain/jobs/driver-file.ts";
-import type { Finish } from "../../../domain/jobs/finishings.ts";
+import type { DriverOption, RemovedCommand } from "#domain/jobs/driver-file.ts";
+import type { Finish } from "#domain/jobs/options/finishings.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
 import type { FileSettings } from "./header-settings.ts";
 

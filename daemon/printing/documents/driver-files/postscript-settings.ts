@@ -1,8 +1,8 @@
 // Finds out which settings a PostScript file requests from its printer. PostScript is a program, so it must
 // be run (Adobe, PostScript Language Reference, 6.2.2): Ghostscript runs it between the procedures in this
 // file, which report the requests on stderr.
-import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/jobs/document.ts";
+import { defined } from "#domain/defined.ts";
+import { type DocumentCommands, maxTicketCopies, type Sides } from "#domain/jobs/document.ts";
 import type { FileSettings } from "./header-settings.ts";
 
 const toSides = (isDuplex: boolean, isShortEdge: boolean): Sides =>

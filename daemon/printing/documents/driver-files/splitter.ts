@@ -1,8 +1,8 @@
 // Splits a printer driver's file into commands and documents as it streams. Drivers put PJL before and after
 // a document (HP, PJL Technical Reference Manual), and some add lines in a vendor language. Pure;
 // concatenating the pieces gives the file back.
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
-import { uel } from "../../printers/drivers/pjl.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { uel } from "#printing/printers/drivers/pjl/pjl.ts";
 
 /** A command, or the bytes between two commands. `text` is its bytes read as Latin-1, with its line end. */
 export interface CommandPiece {

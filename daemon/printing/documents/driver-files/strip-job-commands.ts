@@ -1,8 +1,8 @@
 // Strips a printer driver's job commands from a file, leaving only the pages. Such commands could print pages
 // that were not counted. They reach a printer only when the driver's file is passed through to it almost
 // unchanged (see `passthrough-stream.ts`).
-import { passThroughFormats } from "../../../domain/jobs/document.ts";
-import { uel } from "../../printers/drivers/pjl.ts";
+import { passThroughFormats } from "#domain/jobs/document.ts";
+import { uel } from "#printing/printers/drivers/pjl/pjl.ts";
 import { mayFollowDocument } from "./file-reader.ts";
 import { type DocumentPiece, splitDriverFile } from "./splitter.ts";
 

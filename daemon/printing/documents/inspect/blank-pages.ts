@@ -1,10 +1,9 @@
 // Checks a PDF that the box made from pictures for pages that render blank although their picture is not
 // blank. Such a page means that the renderer cannot read the PDF, so the printer probably cannot either.
 import { inflateSync } from "node:zlib";
-import { isRefusal } from "../../../domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { ColorRule } from "./inspection-limits.ts";
-import { isWhiteJpeg, pixelsPerSpeck, whiteLevel } from "./jpeg.ts";
-import { PdfFile } from "./pdf-file.ts";
+import { PdfFile } from "./pdf/pdf-file.ts";
 import {
   type ByteSource,
   isDict,
@@ -13,7 +12,8 @@ import {
   PdfDamage,
   type PdfDict,
   PdfTooLarge,
-} from "./pdf-syntax.ts";
+} from "./pdf/pdf-syntax.ts";
+import { isWhiteJpeg, pixelsPerSpeck, whiteLevel } from "./pictures/jpeg.ts";
 
 /**
  * The most blank pages that are checked. The backs of scanned sheets are often blank, and checking more of

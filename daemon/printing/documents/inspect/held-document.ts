@@ -1,8 +1,8 @@
 // Holds a document's unencrypted bytes during inspection: in process memory while small, then in an unnamed
 // tmpfs file. Nothing reaches a disk, and nothing is left after kill -9.
 import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { ByteSource } from "./pdf-syntax.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { ByteSource } from "./pdf/pdf-syntax.ts";
 
 export interface HeldDocument extends ByteSource {
   readonly length: number;

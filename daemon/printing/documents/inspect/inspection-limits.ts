@@ -1,6 +1,6 @@
 // Settings and limits of inspection. Passed as arguments; nothing here is read from the environment.
-import { maxDocumentPages } from "../../../domain/jobs/document.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { maxDocumentPages } from "#domain/jobs/document.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 
 export interface InspectSettings {
   /**

@@ -1,26 +1,29 @@
 // The entry point of an inspector process. It reads documents from stdin one at a time and reports what it
 // finds. It has no network, no files except its own code, and little memory, and it may be killed at any
 // time.
-import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
+
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
+import { defined } from "#domain/defined.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
   type Reflow,
   toPrintFormat,
-} from "../../../domain/jobs/document.ts";
-import { defined } from "../../../domain/defined.ts";
-import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { memoryBytes } from "../../../runtime/memory.ts";
-import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
+} from "#domain/jobs/document.ts";
+import { sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { memoryBytes } from "#runtime/memory.ts";
+import { niceness, scratchFolder } from "#runtime/sandbox.ts";
+import { type OfficePaper, setPlaceUsage } from "#words/place-usage.ts";
 import type { OfficeLayout, OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
+import { buildThumbnailPdf } from "../convert/pictures/jpeg-pdf.ts";
 import { toPdf } from "../convert/to-pdf.ts";
-import type { StampOrder } from "../convert/watermark-pdf.ts";
+import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { peek } from "../document-stream.ts";
 import { DriverFileReader, isDriverFile, streamForCounting } from "../driver-files/file-reader.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
@@ -43,18 +46,16 @@ import {
   tmpfsDirectory,
 } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
-import { decodeJpegSmall } from "./jpeg.ts";
-import { createPclDecoder } from "./pcl.ts";
-import { inspectPdf, type PdfTools } from "./pdf.ts";
-import type { PdfEngineName } from "./pdf-engine.ts";
-import { loadPdfium, type Pdfium } from "./pdf-pdfium.ts";
-import type { Poppler } from "./pdf-poppler.ts";
-import { createPwgDecoder } from "./pwg.ts";
-import type { RasterDecoder } from "./raster.ts";
+import { createPclDecoder } from "./pcl/pcl.ts";
+import { inspectPdf, type PdfTools } from "./pdf/pdf.ts";
+import type { PdfEngineName } from "./pdf/pdf-engine.ts";
+import { loadPdfium, type Pdfium } from "./pdf/pdf-pdfium.ts";
+import type { Poppler } from "./pdf/pdf-poppler.ts";
+import { decodeJpegSmall } from "./pictures/jpeg.ts";
+import { createPwgDecoder } from "./raster/pwg.ts";
+import type { RasterDecoder } from "./raster/raster.ts";
+import { createUrfDecoder } from "./raster/urf.ts";
 import type { InspectorResult } from "./result-validation.ts";
-import { createUrfDecoder } from "./urf.ts";
-import { buildThumbnailPdf } from "../convert/jpeg-pdf.ts";
-import { type OfficePaper, setPlaceUsage } from "../../../words/place-usage.ts";
 
 /** The payload of the first frame, which configures the inspector. */
 export interface InspectorSetup {
@@ -249,7 +250,7 @@ class InspectorProcess {
     { sandbox }: PdfConverters,
   ): Promise<DocumentFacts | Refusal> {
     // The shaping engine takes megabytes, so it is loaded only when needed.
-    const { stampPdf } = await import("../convert/watermark-pdf.ts");
+    const { stampPdf } = await import("../convert/watermarks/watermark-pdf.ts");
     const count = stampPdf(pdf, order, sandbox);
     if (isRefusal(count)) return count;
     await this.#sendPdf(pdf);

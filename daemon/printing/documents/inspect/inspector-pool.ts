@@ -1,23 +1,24 @@
 // Inspects documents asynchronously. The result is a document's facts, such as its pages' sizes and colour,
 // or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
-import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
-import type { DocumentFacts, DocumentFormat } from "../../../domain/jobs/document.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { Fault, isFault } from "../../../runtime/faults.ts";
-import type { Log } from "../../../runtime/log.ts";
-import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
+
+import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { createMemoryFault, isLargeNeed, memoryQueue } from "#runtime/memory-queue.ts";
+import { findProgram, findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
-import type { StampOrder } from "../convert/watermark-pdf.ts";
+import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
+import { createDocumentQueue } from "../document-queue.ts";
+import { estimateInspection, estimatePixels } from "../memory-needs.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
 import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
-import type { PdfEngineName } from "./pdf-engine.ts";
-import { createMemoryFault, isLargeNeed, memoryTurns } from "../../../runtime/memory-turns.ts";
-import { createDocumentQueue } from "../document-queue.ts";
-import { estimateInspection, estimatePixels } from "../memory-needs.ts";
+import type { PdfEngineName } from "./pdf/pdf-engine.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -159,7 +160,7 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   const releaseInspector = async (inspector: Inspector, task: SizedTask): Promise<void> => {
-    const isSurplus = memoryTurns.isTight && (idleInspectors.length > 0 || isLargeNeed(task));
+    const isSurplus = memoryQueue.isTight && (idleInspectors.length > 0 || isLargeNeed(task));
     if (!inspector.fit || isSurplus) {
       inspector.kill();
       return inspector.gone;

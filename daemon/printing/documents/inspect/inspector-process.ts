@@ -1,15 +1,16 @@
 // Manages one inspector process: starts it in the sandbox, feeds it one document at a time, validates its
 // results, and kills it on timeout.
-import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
+
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { defined } from "../../../domain/defined.ts";
-import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
+import { defined } from "#domain/defined.ts";
+import { type DocumentFacts, type DocumentFormat, officeFormats } from "#domain/jobs/document.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { packagesFolder, productFolder } from "#runtime/installation.ts";
 import {
   killGroup,
   maxNestedCpuSeconds,
@@ -17,18 +18,18 @@ import {
   type Sandbox,
   startConfined,
   wasKilledForMemory,
-} from "../../../runtime/sandbox.ts";
+} from "#runtime/sandbox.ts";
+import { usualPaper } from "#words/place-usage.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
-import { fontFolders } from "../convert/system-fonts.ts";
-import type { StampOrder } from "../convert/watermark-pdf.ts";
+import { fontFolders } from "../convert/text/system-fonts.ts";
+import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
 import { tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, maxTimeouts } from "./inspection-limits.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
-import type { PdfEngineName } from "./pdf-engine.ts";
+import type { PdfEngineName } from "./pdf/pdf-engine.ts";
 import { parseInspectorResult } from "./result-validation.ts";
-import { usualPaper } from "../../../words/place-usage.ts";
 
 export interface InspectionTask {
   readonly format: DocumentFormat;

@@ -1,6 +1,6 @@
 // Strictly validates the result from an inspector process, because the untrusted document may have
 // compromised that process.
-import { defined } from "../../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type DocumentFacts,
   maxTicketCopies,
@@ -9,14 +9,14 @@ import {
   type Reflow,
   type Sides,
   type SizeClass,
-} from "../../../domain/jobs/document.ts";
-import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
-import { allFinishes } from "../../../domain/jobs/finishings.ts";
-import { maxOddSizes, maxPagesWithPlaces, type OddSizeFacts } from "../../../domain/jobs/odd-sizes.ts";
-import { type PaperSize, paperSizes } from "../../../domain/jobs/paper-size.ts";
-import { isOptionName } from "../../../domain/jobs/print-options.ts";
-import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { toPjlPaper } from "../../printers/drivers/pjl-paper.ts";
+} from "#domain/jobs/document.ts";
+import { type DriverSettings, driverOptions, removedCommands } from "#domain/jobs/driver-file.ts";
+import { allFinishes } from "#domain/jobs/options/finishings.ts";
+import { isOptionName } from "#domain/jobs/options/print-options.ts";
+import { maxOddSizes, maxPagesWithPlaces, type OddSizeFacts } from "#domain/jobs/paper/odd-sizes.ts";
+import { type PaperSize, paperSizes } from "#domain/jobs/paper/paper-size.ts";
+import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { toPjlPaper } from "#printing/printers/drivers/pjl/pjl-paper.ts";
 
 export interface InspectorResult {
   readonly found: DocumentFacts | Refusal;

@@ -1,9 +1,9 @@
 // Finds printers and resolves names on the given interfaces by multicast DNS (RFC 6762).
 import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import type { MulticastDNS, Options } from "multicast-dns";
-import { sumBy } from "../../../domain/sum.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { SearchedInterfaces } from "./interfaces.ts";
 import {
   type AnnouncedPrinter,

@@ -1,6 +1,6 @@
 // Finds printers that are not set up yet: on USB, by DNS-SD, by SNMP, or at an address that a person typed.
-import type { Log } from "../../../runtime/log.ts";
-import { pluggedInPrinters, type UsbPlaces } from "../drivers/usb.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { pluggedInPrinters, type UsbPlaces } from "../drivers/usb/usb.ts";
 import type { SnmpDeps } from "../snmp/connection.ts";
 import { searchSnmpPrinters } from "../snmp/network-search.ts";
 import type { SnmpUser } from "../snmp/user.ts";

@@ -1,9 +1,9 @@
 // Probes an address that a person typed: a host, an IP address, or a printer's URI. Tries the paths that
 // printers use.
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
-import { trustWithoutPinning } from "../drivers/certificate-pinning.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isFault, type PrinterTrouble } from "#runtime/faults.ts";
+import { trustWithoutPinning } from "../drivers/ipp/certificate-pinning.ts";
 import { type DeviceDeps, openPrinter } from "../drivers/registry.ts";
 
 export interface ProbedAddress {

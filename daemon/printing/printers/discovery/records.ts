@@ -1,8 +1,8 @@
 // Assembles printers' DNS-SD announcements (RFC 6763, Bonjour Printing Specification 1.2 §9) from records
 // spread over many responses; existing libraries see only printers whose records share one packet. All input
 // is size-limited, because any machine on the network can respond.
-import { defined } from "../../../domain/defined.ts";
-import { toIdentifier } from "../../../domain/printers/device-identity.ts";
+import { defined } from "#domain/defined.ts";
+import { toIdentifier } from "#domain/printers/device-identity.ts";
 
 /** One decoded DNS resource record. Its `data` has not been validated yet. */
 export interface DnsRecord {

@@ -1,5 +1,5 @@
 // Finds the print URIs of printers that respond to SNMP but do not announce themselves.
-import { defined } from "../../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import type { AnsweringPrinter } from "../snmp/network-search.ts";
 import { listCandidateUris, type ProbeDeps, type ProbedAddress, probeAddress } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";

@@ -1,7 +1,7 @@
 // Formats a job's accounting code for each printer make. Pure.
-import type { AccountingCode } from "../../../domain/printers/accounting-code.ts";
-import { nameValue } from "../../../ipp-protocol/build.ts";
-import type { Attribute } from "../../../ipp-protocol/message.ts";
+import type { AccountingCode } from "#domain/printers/accounting-code.ts";
+import { nameValue } from "#ipp-protocol/build.ts";
+import type { Attribute } from "#ipp-protocol/message.ts";
 
 /**
  * Removes characters that would end a string in PJL (Printer Job Language). They can occur because, on Konica

@@ -1,5 +1,5 @@
 // Completes the capabilities of a printer that does not say whether it has colour, from another source.
-import { withKnownColor } from "../../../domain/printers/printer-capabilities.ts";
+import { withKnownColor } from "#domain/printers/printer-capabilities.ts";
 import type { PrinterDevice } from "./driver-interface.ts";
 
 /** Wraps a device. `ask` resolves to undefined if it cannot tell, and its last answer then holds. */

@@ -1,8 +1,8 @@
 // A placeholder driver for a printer that no box prints to. A print server or a computer prints to it
 // instead, and that machine's log is imported. In Quoin the printer only has a name, a price and a place in
 // reports.
-import type { Clock } from "../../../runtime/clock.ts";
-import { printerFault } from "../../../runtime/faults.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
 import type { PrinterDevice } from "./driver-interface.ts";
 
 /**

@@ -1,19 +1,20 @@
 // The interface that every printer driver implements, whatever its protocol. A driver reports what the device
 // said and decides nothing about money.
-import type { AccountingCode } from "../../../domain/printers/accounting-code.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence, ExpectedPages } from "../../../domain/jobs/page-count-evidence.ts";
-import type { SeenDevice } from "../../../domain/printers/device-identity.ts";
-import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
-import type { LoadedTray } from "../../../domain/jobs/print-options.ts";
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
-import type { PrinterTrouble } from "../../../runtime/faults.ts";
-import type { IppMeter } from "./ipp-meter.ts";
-import type { PjlMessage } from "./pjl-messages.ts";
-import type { Attribute, Message } from "../../../ipp-protocol/message.ts";
+
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence, ExpectedPages } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { LoadedTray } from "#domain/jobs/options/print-options.ts";
+import type { AccountingCode } from "#domain/printers/accounting-code.ts";
+import type { SeenDevice } from "#domain/printers/device-identity.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { Attribute, Message } from "#ipp-protocol/message.ts";
+import type { PrinterTrouble } from "#runtime/faults.ts";
+import type { IppMeter } from "./ipp/ipp-meter.ts";
+import type { PjlMessage } from "./pjl/pjl-messages.ts";
 
 export interface PrinterStatus {
   readonly state: "idle" | "processing" | "stopped";

@@ -5,14 +5,14 @@
 import { constants } from "node:fs";
 import { access, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { maxTicketCopies, type Ticket } from "../../../domain/jobs/document.ts";
-import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { printerFault } from "../../../runtime/faults.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { maxTicketCopies, type Ticket } from "#domain/jobs/document.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
+import { folderModel } from "#words/printing/printer-model.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import { openPaperLog, type PaperLog, readPaperCount } from "./paper-log.ts";
-import { folderModel } from "../../../words/printer-model.ts";
 
 const fileExtensions: Readonly<Partial<Record<string, string>>> = {
   "application/pdf": "pdf",

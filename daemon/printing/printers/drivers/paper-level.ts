@@ -1,8 +1,8 @@
 // Converts a printer's report of its input trays to paper levels. Pure. IPP's printer-input-tray mirrors the
 // Printer MIB's prtInputTable (RFC 3805), where a negative level is a code: -1 other, -2 unknown, -3 at least
 // one sheet left.
-import { defined } from "../../../domain/defined.ts";
-import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
+import { defined } from "#domain/defined.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
 /** Even a production press has only about ten trays. */

@@ -2,9 +2,9 @@
 // per page side, so that a crash does not lose what was "printed".
 import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
-import type { ReservationId } from "../../../domain/ids.ts";
-import { Fault, printerFault } from "../../../runtime/faults.ts";
-import { isMissing } from "../../../runtime/files.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import { Fault, printerFault } from "#runtime/faults.ts";
+import { isMissing } from "#runtime/files.ts";
 
 /** One log line: either a printed side or, with `final`, the end of a job. */
 export type PaperLine =

@@ -1,26 +1,26 @@
 // Picks the driver for a printer's URI. To add a protocol, add an entry to `builtInSchemes`.
 import path from "node:path";
-import type { BoxId } from "../../../domain/ids.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { printerFault } from "../../../runtime/faults.ts";
-import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
-import type { Random } from "../../../runtime/random.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import type { Random } from "#runtime/random.ts";
 import type { AgentDeps } from "../snmp/agent.ts";
 import type { SnmpAccess } from "../snmp/connection.ts";
 import { withSnmpAgent } from "../snmp/driver-supplement.ts";
-import type { CertificateTrust } from "./certificate-pinning.ts";
+import { withColorAnswer } from "./color-answer.ts";
 import { createCountedPrinter, isCountedPath } from "./counted.ts";
 import type { PrinterDevice } from "./driver-interface.ts";
 import { createFolderPrinter } from "./folder.ts";
-import { createIppPrinter } from "./ipp.ts";
-import { createLpdPrinter } from "./lpd.ts";
-import { createRawPrinter } from "./raw.ts";
-import type { PrinterAddress } from "./raw-connection.ts";
+import type { CertificateTrust } from "./ipp/certificate-pinning.ts";
+import { createIppPrinter } from "./ipp/ipp.ts";
+import { createLpdPrinter } from "./lpd/lpd.ts";
+import { createRawPrinter } from "./raw/raw.ts";
+import type { PrinterAddress } from "./raw/raw-connection.ts";
 import { isSimulatedQuery, type SimulatedPrinters, simulatedScheme } from "./simulated.ts";
 import { isCapabilityQuery } from "./uri-capabilities.ts";
-import { createUsbPrinter, isUsbPath, isUsbQuery, type UsbPlaces } from "./usb.ts";
-import { withColorAnswer } from "./color-answer.ts";
+import { createUsbPrinter, isUsbPath, isUsbQuery, type UsbPlaces } from "./usb/usb.ts";
 
 export interface DeviceDeps {
   readonly clock: Clock;

@@ -1,13 +1,13 @@
 // Simulated printers, available if the settings enable them. They are folder printers that print slowly,
 // remember their printed sides, and can be told to jam, run out of paper or switch off.
 import path from "node:path";
-import { defined } from "../../../domain/defined.ts";
-import type { ReservationId } from "../../../domain/ids.ts";
-import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
-import { lowSupplyPercent, type Supply } from "../../../domain/printers/printer-supply.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { printerFault } from "../../../runtime/faults.ts";
+import { defined } from "#domain/defined.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { lowSupplyPercent, type Supply } from "#domain/printers/printer-supply.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { printerFault } from "#runtime/faults.ts";
 import type { PrinterDevice, PrinterStatus } from "./driver-interface.ts";
 import { createFolderPrinter, type PrintedSide as FolderSide } from "./folder.ts";
 

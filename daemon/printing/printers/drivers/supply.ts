@@ -1,7 +1,7 @@
 // Converts a printer's report of one toner, ink or waste container to a supply as users see it. Pure. A
 // negative level is a code (RFC 3805, prtMarkerSuppliesLevel): -1 other, -2 unknown, -3 some left.
-import { defined } from "../../../domain/defined.ts";
-import { lowSupplyPercent, type Supply } from "../../../domain/printers/printer-supply.ts";
+import { defined } from "#domain/defined.ts";
+import { lowSupplyPercent, type Supply } from "#domain/printers/printer-supply.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
 /** Even a press has only a dozen supplies, and each one is stored and shown. */

@@ -1,8 +1,8 @@
 // Reads capabilities from a printer's URI, for printers that report none:
 // `socket://printer?takes=PCL&color=no&duplex=no`. They determine conversion and prices. If the printer does
 // report its own, those win.
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
-import { formatOfPjlLanguage } from "./pjl-capabilities.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { formatOfPjlLanguage } from "./pjl/pjl-capabilities.ts";
 
 /** Says whether a query holds only a known language in `takes`, `color=yes`, `color=no` or `duplex=no`. */
 export const isCapabilityQuery = (query: URLSearchParams): boolean =>

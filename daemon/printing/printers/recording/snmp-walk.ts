@@ -1,7 +1,7 @@
 // Walks the parts of a device's SNMP agent that a recording may hold. A value is taken only from a place whose
 // OID leaves no room for an address or a name as its index.
-import type { MeteredDevice } from "../../../domain/printers/metered-device.ts";
-import { isFault } from "../../../runtime/faults.ts";
+import type { MeteredDevice } from "#domain/printers/metered-device.ts";
+import { isFault } from "#runtime/faults.ts";
 import { type AccessParts, createAccessList } from "../snmp/accesses.ts";
 import type { SnmpValue } from "../snmp/ber.ts";
 import { SnmpConnection } from "../snmp/connection.ts";

@@ -4,10 +4,10 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { defined } from "../../../domain/defined.ts";
-import { trialParts } from "../../../domain/printers/copier.ts";
-import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import type { Log } from "../../../runtime/log.ts";
+import { defined } from "#domain/defined.ts";
+import { trialParts } from "#domain/printers/copier.ts";
+import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import type { AccessParts } from "../snmp/accesses.ts";
 import { type SnmpTarget, type SnmpWalk, walkDevice } from "./snmp-walk.ts";
 

@@ -1,20 +1,20 @@
 // Queries one printer's SNMP agent with timeouts, and backs off for a while after it fails to respond.
-import type { DeviceIdentity } from "../../../domain/printers/device-identity.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import type { DeviceIdentity } from "#domain/printers/device-identity.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { isFault, type PrinterTrouble } from "#runtime/faults.ts";
 import { SnmpConnection, type SnmpDeps } from "./connection.ts";
 import {
   type Levels,
   readComplement,
   readCondition,
   readCounters,
+  readInks,
   readSnmpIdentity,
   readStateAndCount,
   type SnmpComplement,
   type SnmpCondition,
   type SnmpMoment,
-  readInks,
 } from "./reader.ts";
 import { SnmpSession } from "./session.ts";
 import type { SnmpUser } from "./user.ts";

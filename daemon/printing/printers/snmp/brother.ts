@@ -1,7 +1,7 @@
 // Reads toner and ink levels of Brother printers, which report only "some left" in the Printer MIB and keep
 // the real levels in private records. Pure. The layout is unpublished; it is taken from the recordings of the
 // project bieniu/brother.
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
 import { maxSupplies, namedColors, toSupply } from "../drivers/supply.ts";
 import type { SnmpValue } from "./ber.ts";
 

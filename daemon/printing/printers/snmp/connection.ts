@@ -2,15 +2,11 @@
 // requests is bounded whatever the agent returns.
 import { createSocket, type Socket } from "node:dgram";
 import { lookup } from "node:dns/promises";
-import type { Clock } from "../../../runtime/clock.ts";
-import {
-  createUnreachableFault,
-  type Fault,
-  printerFault,
-  type PrinterTrouble,
-} from "../../../runtime/faults.ts";
-import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
-import type { Random } from "../../../runtime/random.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { createUnreachableFault, type Fault, type PrinterTrouble, printerFault } from "#runtime/faults.ts";
+import { isListedAddress } from "#runtime/network/client-address.ts";
+import type { Guard } from "#runtime/outgoing/address-guard.ts";
+import type { Random } from "#runtime/random.ts";
 import type { SnmpValue } from "./ber.ts";
 import {
   type Binding,
@@ -22,7 +18,6 @@ import {
   snmpVersions,
 } from "./codec.ts";
 import { SnmpSession } from "./session.ts";
-import { isListedAddress } from "../../../runtime/client-address.ts";
 
 /** The community string and port for SNMP agents. */
 export interface SnmpAccess {

@@ -1,9 +1,10 @@
 // Queries a machine's SNMP agent for tables and values, in batches small enough for weak agents, and caches
 // the tables.
+
+import { printerFault } from "#runtime/faults.ts";
 import type { SnmpValue } from "./ber.ts";
 import type { SnmpRows } from "./codec.ts";
 import { SnmpConnection, type SnmpDeps } from "./connection.ts";
-import { printerFault } from "../../../runtime/faults.ts";
 import type { CounterSource } from "./makers/maker-interface.ts";
 
 /**

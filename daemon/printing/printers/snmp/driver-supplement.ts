@@ -1,16 +1,16 @@
 // Supplements what a printer's driver reports with data from the printer's SNMP agent. SNMP only fills in
 // what the driver cannot report, and never overrides the driver.
-import { defined } from "../../../domain/defined.ts";
-import { identityOf, type SeenDevice } from "../../../domain/printers/device-identity.ts";
-import { countRange, paperOf } from "../../../domain/printers/lifetime-counter.ts";
-import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
+import { defined } from "#domain/defined.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { identityOf, type SeenDevice } from "#domain/printers/device-identity.ts";
+import { countRange, paperOf } from "#domain/printers/lifetime-counter.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import { withColorAnswer } from "../drivers/color-answer.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/driver-interface.ts";
 import { type AgentDeps, SnmpAgent } from "./agent.ts";
 import { ForeignPageDetector } from "./foreign-pages.ts";
 import { isCounted, LifeCountEvidence } from "./page-evidence.ts";
 import type { SnmpCondition } from "./reader.ts";
-import { withColorAnswer } from "../drivers/color-answer.ts";
 
 export interface SnmpCompanion {
   readonly host: string;

@@ -1,8 +1,8 @@
 // Detects pages that did not come from this box: the printer's lifetime page counter moves between the box's
 // own jobs. At a printer with such pages, the counter proves nothing about a job.
-import { maxCounterLagMs } from "../../../domain/printers/lifetime-counter.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+import { maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { Clock } from "#runtime/clock.ts";
 
 /**
  * How long to remember that a printer printed a page that did not come from this box. People who make copies

@@ -1,7 +1,7 @@
 // The one reading of a make's own counters. Copies, meter readings and a printer's status are taken from it.
-import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
-import { judgeMixedRows, mixedRows, type RowPapers } from "../../../domain/printers/size-rows.ts";
-import { sumAll } from "../../../domain/sum.ts";
+import { sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
+import { judgeMixedRows, mixedRows, type RowPapers } from "#domain/printers/size-rows.ts";
+import { sumAll } from "#domain/sum.ts";
 import { maxTrays } from "../drivers/paper-level.ts";
 import type { SnmpConnection } from "./connection.ts";
 import { type AgentReader, readInstances } from "./counter-agent.ts";

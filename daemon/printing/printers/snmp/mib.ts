@@ -1,8 +1,8 @@
 // Interprets table rows of the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790). Pure.
-import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
-import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
+import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
 import { paperLevelsOf, type ReportedTray } from "../drivers/paper-level.ts";
 import { toPrintableLine, truncateToBytes } from "../drivers/printer-text.ts";
 import { namedColors, toSupply } from "../drivers/supply.ts";

@@ -6,7 +6,7 @@ import type { NetworkInterfaceInfo } from "node:os";
 import { toPrintableLine, truncateToBytes } from "../drivers/printer-text.ts";
 import type { SnmpValue } from "./ber.ts";
 import { decodeSnmpResponse, encodeGetNext, type SnmpResponse, snmpVersions } from "./codec.ts";
-import { SnmpConnection, type SnmpDeps, isInPrinterNetworks, publicCommunity } from "./connection.ts";
+import { isInPrinterNetworks, publicCommunity, SnmpConnection, type SnmpDeps } from "./connection.ts";
 import { mibColumns, readState } from "./mib.ts";
 import { decodePacket } from "./packet.ts";
 import { maxDeviceRows } from "./reader.ts";

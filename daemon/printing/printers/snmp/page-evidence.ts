@@ -1,16 +1,16 @@
 // Counts a job's pages from the printer's lifetime page counter, for printers whose driver gives no count.
 // The result is the difference between the counter before the job and the counter once it has stopped rising.
 
+import type { Evidence, ExpectedPages } from "#domain/jobs/charges/page-count-evidence.ts";
 import {
   type CountingWay,
   computeCounterIncrement,
   countingWays,
   countRange,
   paperOf,
-} from "../../../domain/printers/lifetime-counter.ts";
-import type { Evidence, ExpectedPages } from "../../../domain/jobs/page-count-evidence.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+} from "#domain/printers/lifetime-counter.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { Clock } from "#runtime/clock.ts";
 import type { JobWatcher } from "../drivers/driver-interface.ts";
 import type { SnmpAgent } from "./agent.ts";
 

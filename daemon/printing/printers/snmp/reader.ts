@@ -1,11 +1,11 @@
 // Reads one printer over SNMP: its state, supplies, paper and lifetime page count. The functions return
 // undefined if the agent is not a printer's.
-import { defined } from "../../../domain/defined.ts";
-import { type DeviceIdentity, toIdentifier } from "../../../domain/printers/device-identity.ts";
-import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
-import type { Supply } from "../../../domain/printers/printer-supply.ts";
-import type { LifeCount } from "../../../domain/printers/printing.ts";
-import { isFault } from "../../../runtime/faults.ts";
+import { defined } from "#domain/defined.ts";
+import { type DeviceIdentity, toIdentifier } from "#domain/printers/device-identity.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import { isFault } from "#runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
 import { maxSupplies } from "../drivers/supply.ts";
 import { brotherMaintenanceOid, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";

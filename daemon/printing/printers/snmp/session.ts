@@ -1,8 +1,8 @@
 // An SNMPv3 session with one agent: learns its engine id and time, signs and encrypts requests, and accepts
 // only responses with the same protection. It does no I/O itself.
-import type { Clock } from "../../../runtime/clock.ts";
-import type { PrinterTrouble } from "../../../runtime/faults.ts";
-import type { Random } from "../../../runtime/random.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { PrinterTrouble } from "#runtime/faults.ts";
+import type { Random } from "#runtime/random.ts";
 import { berTags, encodeElement, encodeOctets, readStrictly } from "./ber.ts";
 import { encodeGetNextPdu, pduTags, readPdu, type SnmpResponse } from "./codec.ts";
 import { decodePacket, encodePacket, type Packet } from "./packet.ts";

@@ -1,7 +1,7 @@
 // SNMP v3 users: a name, and keys derived from passwords, with which packets are signed and encrypted (RFC
 // 3414, 3826, 7860). The passwords are not kept.
 import { createCipheriv, createDecipheriv, createHash, createHmac, timingSafeEqual } from "node:crypto";
-import type { SnmpAuthentication, SnmpReader } from "../../../domain/printers/printing.ts";
+import type { SnmpAuthentication, SnmpReader } from "#domain/printers/printing.ts";
 import { encodePacket, type Packet } from "./packet.ts";
 
 interface SigningKey {
@@ -122,17 +122,17 @@ export const decryptPdu = (packet: Packet, key: Uint8Array): Uint8Array =>
  * Converts a user to the form stored in a printer's record. The keys are encrypted, so no backup, log or page
  * shows them.
  */
-export function sealSnmpUser(
+export function encryptSnmpUser(
   { name: user, signs, encrypts }: SnmpUser,
-  seal: (text: string) => string,
+  encrypt: (text: string) => string,
 ): SnmpReader {
   if (signs === undefined) return { user };
-  const keys = seal([signs.key, encrypts ?? []].map((key) => Buffer.from(key).toString("hex")).join(" "));
+  const keys = encrypt([signs.key, encrypts ?? []].map((key) => Buffer.from(key).toString("hex")).join(" "));
   return { user, authentication: signs.by, ...(encrypts ? { encrypts: true } : {}), keys };
 }
 
 /** Decrypts the keys of a stored SNMP user. Returns undefined if another installation encrypted them. */
-export function unsealSnmpUser(
+export function decryptSnmpUser(
   { user: name, authentication: by, keys }: SnmpReader,
   open: (sealed: string) => string | undefined,
 ): SnmpUser | undefined {

@@ -3,8 +3,8 @@
 import { Readable } from "node:stream";
 import { domainToASCII } from "node:url";
 import type { DKIMResult } from "mailauth";
-import type { Clock } from "../../clock.ts";
-import { inSlices } from "../../event-loop.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { inSlices } from "#runtime/event-loop.ts";
 import { fieldValues, splitHeaders } from "./mime-parts.ts";
 import type { MailHeader, MailOrigin } from "./received-mail.ts";
 

@@ -1,8 +1,8 @@
 // Opens the inbox of a mailbox by IMAP, and says why that failed.
 import type { ImapFlow } from "imapflow";
-import { loadSiteAuthorities } from "../../outgoing/site-authorities.ts";
+import { loadSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
 import { type MailAccount, type MailTokens, withSignIn } from "../mail-accounts.ts";
-import { MailError, type MailProblem, findConnectionError } from "../mail-failure.ts";
+import { findConnectionError, MailError, type MailProblem } from "../mail-failure.ts";
 
 const timeoutMs = 30_000;
 

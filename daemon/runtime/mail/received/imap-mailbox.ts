@@ -1,6 +1,6 @@
 // Fetches new mail from an IMAP mailbox. Handled mail is marked as read and left for the mailbox's owner to
 // delete. Mail that can never be taken is flagged as well.
-import { systemClock } from "../../clock.ts";
+import { systemClock } from "#runtime/clock.ts";
 import { type FetchedMailHandler, MailboxBacklog } from "./mailbox-backlog.ts";
 import type { WatchedMailbox } from "./watched-mailbox.ts";
 

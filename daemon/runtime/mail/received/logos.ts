@@ -1,6 +1,7 @@
 // Tells the logos and signature pictures of a mail from the pictures that its sender wants printed.
+
+import { readPictureSize } from "#runtime/formats/picture-size.ts";
 import type { MailPart } from "./mime-parts.ts";
-import { readPictureSize } from "../../picture-size.ts";
 
 /** The content identifiers of the pictures that a mail's HTML shows, each with its width there if it has one. */
 export type ShownPictures = ReadonlyMap<string, number | undefined>;

@@ -1,6 +1,6 @@
 // Finds the documents among a mail's parts: attached, shown in its text, or inside a forwarded mail, a
 // winmail.dat or a signed mail.
-import { finishInTurns, yieldToEventLoop } from "../../event-loop.ts";
+import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { findEmbeddedPictures } from "./embedded-pictures.ts";
 import { findShownPictures, isLogo, isNamedLogo, type ShownPictures } from "./logos.ts";
 import {

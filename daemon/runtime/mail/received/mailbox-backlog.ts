@@ -1,8 +1,8 @@
 // Works through the unread mails of a mailbox so that none holds up the others. New mails come first. A mail
 // that has to wait is tried again after growing pauses, and a slow one goes on while the next ones are taken.
 import type { ImapFlow } from "imapflow";
-import { minuteMs } from "../../../domain/time-units.ts";
-import { type Clock, waitAtMost } from "../../clock.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { type Clock, waitAtMost } from "#runtime/clock.ts";
 import { listUnread } from "./imap-connection.ts";
 import { maxHeaderBytes } from "./mime-parts.ts";
 import { type MailOutcome, maxMailBytes } from "./smtp-listener.ts";

@@ -2,7 +2,7 @@
 import { Readable } from "node:stream";
 import { finished, pipeline } from "node:stream/promises";
 import type { MimeNode, SplitterChunk } from "@zone-eu/mailsplit/lib/types.js";
-import { inSlices } from "../../event-loop.ts";
+import { inSlices } from "#runtime/event-loop.ts";
 
 /** A file or a text in a mail. */
 export interface MailPart {

@@ -1,8 +1,8 @@
 // Reads what the site's own mail service found out about a mail's sender, from the header fields that it adds
 // (Authentication-Results, RFC 8601). Anybody can write such fields, so they count only if the settings name
 // that service and the mail came from it.
-import type { Config } from "../../../../config/index.ts";
-import { isListedAddress } from "../../client-address.ts";
+import type { Config } from "#config/index.ts";
+import { isListedAddress } from "#runtime/network/client-address.ts";
 import { fieldValues, maxFieldLength, splitHeaders } from "./mime-parts.ts";
 import type { MailOrigin } from "./received-mail.ts";
 

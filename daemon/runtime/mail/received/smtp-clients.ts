@@ -1,9 +1,9 @@
 // Keeps one address, or senders who send next to nothing, from holding all connections of the SMTP listener.
 import type { Socket } from "node:net";
-import { peerAddressOf } from "../../client-address.ts";
-import type { Clock } from "../../clock.ts";
-import { ConnectionLimiter } from "../../connection-limiter.ts";
-import { type PaceLimits, SenderPace } from "../../sender-pace.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { peerAddressOf } from "#runtime/network/client-address.ts";
+import { ConnectionLimiter } from "#runtime/network/connection-limiter.ts";
+import { type PaceLimits, SenderPace } from "#runtime/network/sender-pace.ts";
 
 export const maxClients = 20;
 /** Only the bytes of a mail count, so commands alone keep no connection open. */

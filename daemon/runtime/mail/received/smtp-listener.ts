@@ -1,14 +1,15 @@
 // An SMTP server that accepts mail for the mail-to-print address. Mail to any other address is accepted only
 // from a scanner: as a scan for people of the site, or as an Internet fax.
-import { useCertificates } from "./smtp-tls.ts";
+
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
-import type { Listen } from "../../../../config/index.ts";
-import type { Log } from "../../log.ts";
-import type { Tls } from "../../tls.ts";
+import type { Listen } from "#config/index.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import type { Tls } from "#runtime/network/tls.ts";
 import type { MailOrigin } from "./received-mail.ts";
-import type { Clock } from "../../clock.ts";
 import { maxClients, SmtpClients } from "./smtp-clients.ts";
+import { useCertificates } from "./smtp-tls.ts";
 
 /**
  * The size limit for an incoming mail, in line with the 10 to 50 MB that mail servers accept. If a mail is

@@ -1,7 +1,7 @@
 // Gives each connection of the SMTP library the certificate that suits its client. The library has no option for that.
 import type { Socket } from "node:net";
 import type { SMTPServer } from "smtp-server";
-import { chooseContext, type HandshakeParts } from "../../tls.ts";
+import { chooseContext, type HandshakeParts } from "#runtime/network/tls.ts";
 
 /** Serves both STARTTLS and, for a server with the option `secure`, TLS from the first byte. */
 export function useCertificates(server: SMTPServer, parts: HandshakeParts): void {

@@ -1,7 +1,7 @@
 // The mailbox of the settings, from which documents are fetched. It remembers whether it could be read.
 import type { ImapFlow } from "imapflow";
-import type { Clock } from "../../clock.ts";
-import type { Log } from "../../log.ts";
+import type { Clock } from "#runtime/clock.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { AccountHealth, type AccountState } from "../account-health.ts";
 import { findMailbox, type MailAccount, type MailConfig, type MailTokens } from "../mail-accounts.ts";
 import { MailError, type MailFailure } from "../mail-failure.ts";

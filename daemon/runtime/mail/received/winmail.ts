@@ -1,6 +1,6 @@
 // Reads the files in a winmail.dat, into which Outlook packs all attachments of a mail in Rich Text format.
 // The format is TNEF (Microsoft's specification MS-OXTNEF).
-import type { LongWork } from "../../../domain/long-work.ts";
+import type { LongWork } from "#domain/long-work.ts";
 import type { MailBudget, MailPart } from "./mime-parts.ts";
 
 export interface WinmailFiles {

@@ -1,13 +1,13 @@
 // Runs after every decision, and records who set another user's password, second factor or role, and who
 // removed an administrator. It goes by the changed records, so no command can leave it out.
-import { gainsRole, gainsSignInMeans, withRecent } from "../../../domain/access/account-control.ts";
-import type { SecondFactor } from "../../../domain/access/identity-provider.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { weekMs } from "../../../domain/time-units.ts";
-import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import { listPeopleBehind } from "../../people-behind.ts";
-import type { View } from "../../transaction-view.ts";
+import { gainsRole, gainsSignInMeans, withRecent } from "#domain/access/account-control.ts";
+import type { SecondFactor } from "#domain/access/identity-provider.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
+import { weekMs } from "#domain/time-units.ts";
+import { listPeopleBehind } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges, type RecordChange } from "../changed-records.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { followMakers, tracksControl } from "./key-makers.ts";

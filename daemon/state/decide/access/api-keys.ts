@@ -1,15 +1,15 @@
 // Decides the commands that create, take over and revoke API keys and record their use.
-import { listRecent, withRecent } from "../../../domain/access/account-control.ts";
-import { type ApiKey, keyOfActor, maxApiKeys, actorOfKey } from "../../../domain/access/api-key.ts";
-import { defined } from "../../../domain/defined.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import { findActingKey, findActingUser } from "../../people-behind.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
+import { listRecent, withRecent } from "#domain/access/account-control.ts";
+import { type ApiKey, actorOfKey, keyOfActor, maxApiKeys } from "#domain/access/api-key.ts";
+import { defined } from "#domain/defined.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { tracksControl, withMakers } from "./key-makers.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
 
 export interface ApiKeyCommands {
   /** Refused if a key with that name exists: API keys are immutable. */

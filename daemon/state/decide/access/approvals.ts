@@ -5,18 +5,18 @@ import {
   isAwaitingApproval,
   type LargeAct,
   maxLargeActs,
-} from "../../../domain/access/approval.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isActiveAdministrator } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import { findActingUser, listPeopleBehind } from "../../people-behind.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/access/approval.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import { isActiveAdministrator } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findActingUser, listPeopleBehind } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { tracksControl } from "./key-makers.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
 
 export interface ApprovalCommands {
   "set-approval-rule": { input: { rule: ApprovalRule }; answer: ApprovalRule };

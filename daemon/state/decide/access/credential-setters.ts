@@ -1,18 +1,18 @@
 // Runs after every decision, and records with which rights each credential of a user was set
 // (`daemon/domain/access/credential-trust.ts`).
-import { signInAddressOf } from "../../../domain/access/account-control.ts";
-import { intersectRights } from "../../../domain/access/credential-trust.ts";
-import { defined } from "../../../domain/defined.ts";
+import { signInAddressOf } from "#domain/access/account-control.ts";
+import { intersectRights } from "#domain/access/credential-trust.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type SetterRights,
   type User,
   type UserCredentialKind,
   userCredentialKinds,
-} from "../../../domain/people/user.ts";
-import type { Command } from "../../commands.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { listBrowserCredentials, listReleaseCredentials } from "../../trusted-credentials.ts";
+} from "#domain/people/user.ts";
+import { listBrowserCredentials, listReleaseCredentials } from "#state/access/trusted-credentials.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import { tracksControl } from "./key-makers.ts";
 import { findOwnRights, findSetter } from "./setter-rights.ts";

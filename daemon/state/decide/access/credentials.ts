@@ -1,24 +1,25 @@
 // Decides commands for credentials: cards, codes, sessions and personal queue URIs. Card numbers and codes
 // arrive only as keyed hashes.
-import { defined } from "../../../domain/defined.ts";
-import type { QueueName, UserId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { newCodeDigits, requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
-import { isCardValid, type User } from "../../../domain/people/user.ts";
-import { cardNewsFrom, cardReplacementsFrom, hasLevel, userProfilesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { uniteRights } from "#domain/access/credential-trust.ts";
+import { newCodeDigits, requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
+import { isCardValid, type User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { cardNewsFrom, cardReplacementsFrom, hasLevel, userProfilesFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { notifyAndMail } from "../reports/notifications.ts";
-import { findOwnRights, findSetter } from "./setter-rights.ts";
-import { uniteRights } from "../../../domain/access/credential-trust.ts";
 import { findOpenUser } from "../users.ts";
+import { findOwnRights, findSetter } from "./setter-rights.ts";
 
 export interface CredentialCommands {
   /**
    * Adds a card to a user. `index` is the keyed hash of the normalised card number, in the form
-   * `<keyversion>.<hmac>` (`daemon/runtime/secrets.ts`). `ends` is its last characters, for display.
+   * `<keyversion>.<hmac>` (`daemon/runtime/crypto/secrets.ts`). `ends` is its last characters, for display.
    * After `endsAt` the card is invalid and can be given to another user. `replace` removes the user's other cards.
    */
   "add-card": {

@@ -1,10 +1,10 @@
-// Says for every kind of record what its change means for fresh proofs and approvals. Commands are judged by
+// Says for every kind of record what its change means for re-authentication and approvals. Commands are judged by
 // the records that they write, so a new command or route is covered without an entry of its own. A new kind of
 // record does not compile until it is listed here.
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { Effect } from "../../../domain/access/safeguards.ts";
-import type { Prefix, Records } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { Effect } from "#domain/access/safeguards.ts";
+import type { Prefix, Records } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import {
   type EffectReader,

@@ -1,39 +1,40 @@
 // Keeps operators and API keys from gaining rights through what they change. The checks compare records
 // before and after a decision, so they hold for every command, also for one that names a person indirectly.
-import { type GroupedPrinter, judgeRight, listNamedPrinters } from "../../../domain/limits/access-right.ts";
-import type { QuotaOwner } from "../../../domain/limits/quota.ts";
-import { yearlyAmount } from "../../../domain/money/grant-plan.ts";
-import type { PrinterName, UserId } from "../../../domain/ids.ts";
-import { parseAccount, splitWindowsNames } from "../../../domain/people/windows-name.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { listScanTargets, noScanning, rightByScanTarget } from "../../../domain/jobs/scan.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Command } from "../../commands.ts";
-import { findPlanOfGroups } from "../../grant-plans.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { gainsOfferedPages } from "../../offering-quotas.ts";
-import { calendarOf } from "../../place-time.ts";
-import { listGainedPurses, listOwnPurses } from "../../purse-choice.ts";
-import { judgeStoredRight, listGroupsWithRights, readRightsOf } from "../../rights.ts";
+
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { listScanTargets, noScanning, rightByScanTarget } from "#domain/jobs/scans/scan.ts";
+import { type GroupedPrinter, judgeRight, listNamedPrinters } from "#domain/limits/access-right.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
+import { yearlyAmount } from "#domain/money/grant-plan.ts";
+import type { User } from "#domain/people/user.ts";
+import { parseAccount, splitWindowsNames } from "#domain/people/windows-name.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { gainsOfferedPages } from "#state/limits/offering-quotas.ts";
+import { judgeStoredRight, listGroupsWithRights, readRightsOf } from "#state/limits/rights.ts";
+import { findPlanOfGroups } from "#state/money/grant-plans.ts";
+import { listGainedPurses, listOwnPurses } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
 import { userOfLogin } from "../users.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
 import {
   administersDepartmentsOf,
   findOperator,
   hasMoreRights,
   hasPermissionFor,
+  isDelegateAbove,
   isSamePerson,
   type LimitedOperator,
   mayGivePurse,
   mayGiveRolesOf,
   type RightsView,
   releasesMoreThan,
-  isDelegateAbove,
 } from "./limited-operators.ts";
 
 const notAllowed = refuse("account-authorization-failed");
-/** Each variant has a sentence of its own (`daemon/words/refusals.ts`). */
+/** Each variant has a sentence of its own (`daemon/words/problems/refusals.ts`). */
 const refuseBecause = (reason: "above" | "groups" | "purses" | "scans", name: string): Refusal =>
   refuse("account-authorization-failed", { [reason]: name });
 

@@ -1,15 +1,15 @@
 // Ties API keys to the rights of their makers, whichever command changes those rights.
-import { type ApiKey, isKeyExpired, makerOf } from "../../../domain/access/api-key.ts";
-import { defined } from "../../../domain/defined.ts";
-import { programActorNames } from "../../../domain/access/role-permissions.ts";
-import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
-import { accountControlFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { findActingUser, traceFirstMaker } from "../../people-behind.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+import { type ApiKey, isKeyExpired, makerOf } from "#domain/access/api-key.ts";
+import { programActorNames } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
+import { accountControlFrom, hasLevel } from "#state/feature-levels.ts";
+import { findActingUser, traceFirstMaker } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { RecordChange } from "../changed-records.ts";
 import type { CommandHeader } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 /** Whether every box of the cluster keeps the records of who made a key or set a password. */
 export const tracksControl = (view: View): boolean => hasLevel(view, accountControlFrom);

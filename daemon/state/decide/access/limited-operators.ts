@@ -1,7 +1,7 @@
 // Finds out whose rights stand behind a command, and whether another person has more rights than that.
-import { type ApiKey, isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
-import type { Actor } from "../../../domain/access/actor.ts";
-import { budgetOwnerOf, type Purse } from "../../../domain/limits/purse.ts";
+
+import type { Actor } from "#domain/access/actor.ts";
+import { type ApiKey, isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
 import {
   hasPermission,
   isSubScope,
@@ -10,15 +10,16 @@ import {
   reachOf,
   scopesGrantPermission,
   trustedProgramNames,
-} from "../../../domain/access/role-permissions.ts";
-import { isAdministrator, isUserActive, type User } from "../../../domain/people/user.ts";
-import { isBudgetWithin } from "../../budgets.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import type { Stamp, View } from "../../transaction-view.ts";
-import { apiKeyOf } from "./api-keys.ts";
-import { hasOwnAdminRightAnywhere } from "../../trusted-credentials.ts";
+} from "#domain/access/role-permissions.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
+import { hasOwnAdminRightAnywhere } from "#state/access/trusted-credentials.ts";
+import { isBudgetWithin } from "#state/money/budgets.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { Stamp, View } from "#state/storage/transaction-view.ts";
 import { userOfLogin } from "../users.ts";
+import { apiKeyOf } from "./api-keys.ts";
 
 /** A member of staff or an API key that may do some things, but not everything. */
 export type LimitedOperator = { readonly user: User } | { readonly key: ApiKey };

@@ -1,9 +1,9 @@
 // Finds the sites and departments to which the sender of a command is limited.
-import type { Actor } from "../../../domain/access/actor.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { programActorNames, type Reach, reachOf } from "#domain/access/role-permissions.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { PermissionRule } from "../command-table.ts";
 import { userOfLogin } from "../users.ts";
-import type { View } from "../../transaction-view.ts";
-import { programActorNames, type Reach, reachOf } from "../../../domain/access/role-permissions.ts";
 
 /** The sites and departments to which the sender of a command is limited. */
 export type LimitedReach = Exclude<Reach, "everywhere">;

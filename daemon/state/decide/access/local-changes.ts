@@ -4,26 +4,19 @@ import {
   isWithinReach,
   type LocalRecord,
   mayChangePrinter,
-} from "../../../domain/access/role-permissions.ts";
-import type { PrinterName, UserId } from "../../../domain/ids.ts";
-import type { BudgetOwner } from "../../../domain/limits/purse.ts";
-import type { QuotaOwner } from "../../../domain/limits/quota.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
-import type { Unit } from "../../../domain/people/organisational-unit.ts";
-import {
-  badInput,
-  isRefusal,
-  notFound,
-  type Refusal,
-  refuse,
-  refuseAsShared,
-} from "../../../domain/refusal.ts";
-import { budgetOf, isBudgetWithin } from "../../budgets.ts";
-import type { Command, Outcome } from "../../commands.ts";
-import { hasLevel, localRecordsFrom } from "../../feature-levels.ts";
-import { type Key, keys, type Prefix } from "../../keys.ts";
-import type { NamedThing } from "../../owned-things.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/access/role-permissions.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import type { NamedThing } from "#state/access/owned-things.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { hasLevel, localRecordsFrom } from "#state/feature-levels.ts";
+import { budgetOf, isBudgetWithin } from "#state/money/budgets.ts";
+import { type Key, keys, type Prefix } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import type { LimitedReach } from "./limited-reach.ts";
 import {

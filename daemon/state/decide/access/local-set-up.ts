@@ -1,27 +1,22 @@
 // Checks the settings that would reach beyond a site or department, although the thing that has them is its own.
-import { mayChangePrinter, maySeePrinter } from "../../../domain/access/role-permissions.ts";
-import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import {
-  defaultRightsGroup,
-  hasTick,
-  listTicks,
-  saysOnlyNever,
-} from "../../../domain/limits/access-right.ts";
-import { budgetOwnerOf, type PayerSetting } from "../../../domain/limits/purse.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { notFound, type Refusal, refuse, refuseAsShared } from "../../../domain/refusal.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { isBudgetWithin } from "../../budgets.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import type { OwnedThings } from "../../owned-things.ts";
-import { readRightsOf, readRightsRow } from "../../rights.ts";
-import { readRuleBook } from "../../rule-books.ts";
-import { readTable } from "../../tables.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
+import { mayChangePrinter, maySeePrinter } from "#domain/access/role-permissions.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { defaultRightsGroup, hasTick, listTicks, saysOnlyNever } from "#domain/limits/access-right.ts";
+import { budgetOwnerOf, type PayerSetting } from "#domain/limits/purse.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import type { OwnedThings } from "#state/access/owned-things.ts";
+import type { Command } from "#state/commands.ts";
+import { readRightsOf, readRightsRow } from "#state/limits/rights.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { isBudgetWithin } from "#state/money/budgets.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import { readTable } from "#state/storage/tables.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
 import type { LimitedReach } from "./limited-reach.ts";
-import type { Command } from "../../commands.ts";
 
 /** What the checks of one command of a site's or a department's administrator go by. */
 export interface LocalContext {

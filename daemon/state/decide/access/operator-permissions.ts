@@ -1,29 +1,29 @@
 // Checks an operator's permission for a command, from their roles and the affected user's site and
 // department.
-import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
-import type { JobId, UserId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
 import {
   hasPermission,
   isWithinReach,
   mayChangePrinter,
   type Permission,
-  trustedProgramNames,
   type Reach,
   reachOf,
   scopesGrantPermission,
-} from "../../../domain/access/role-permissions.ts";
-import { isAdministrator, isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Command } from "../../commands.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { apiKeyOf } from "./api-keys.ts";
+  trustedProgramNames,
+} from "#domain/access/role-permissions.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { actsAsHead } from "#state/access/trusted-credentials.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { PermissionRule } from "../command-table.ts";
-import { checkNotAbove } from "./escalation.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
-import type { LimitedOperator } from "./limited-operators.ts";
-import { actsAsHead } from "../../trusted-credentials.ts";
 import { userOfLogin } from "../users.ts";
+import { apiKeyOf } from "./api-keys.ts";
+import { checkNotAbove } from "./escalation.ts";
+import type { LimitedOperator } from "./limited-operators.ts";
 
 const notAllowed = refuse("account-authorization-failed");
 

@@ -1,13 +1,14 @@
 // Keeps the commands of an operator who is limited to sites or departments away from the people and printers
 // elsewhere that a command does not name as its `user` or `job`.
-import { isMoneyRow, type Row } from "../../../domain/money/ledger.ts";
-import { nobody, type PrinterName, type UserId } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isWithinReach, maySeePrinter } from "../../../domain/access/role-permissions.ts";
-import { isBudgetWithin } from "../../budgets.ts";
-import type { Command } from "../../commands.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { isWithinReach, maySeePrinter } from "#domain/access/role-permissions.ts";
+import { nobody, type PrinterName, type UserId } from "#domain/ids.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { isBudgetWithin } from "#state/money/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findMoneyRow } from "../money/rows.ts";
 import type { LimitedReach } from "./limited-reach.ts";
 

@@ -1,20 +1,20 @@
 // Decides commands for passkeys. They are stored in their owner's second factor, so whatever removes that
 // removes them.
-import type { SecondFactor } from "../../../domain/access/identity-provider.ts";
-import type { UserId } from "../../../domain/ids.ts";
+import type { SecondFactor } from "#domain/access/identity-provider.ts";
 import {
   challengeRememberedMs,
   isCounterFresh,
   maxPasskeysPerUser,
   type Passkey,
   type PasskeyUse,
-} from "../../../domain/access/passkey.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { passkeysFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/access/passkey.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { passkeysFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { findOpenUser } from "../users.ts";
 
 export interface PasskeyCommands {

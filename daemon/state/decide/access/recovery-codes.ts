@@ -1,15 +1,15 @@
 // Decides the making and the use of the codes by which an administrator gets back in.
-import { type PlaceNetworks, stickNetworkName } from "../../../domain/access/place-networks.ts";
-import { findRecoveryCode } from "../../../domain/access/recovery-code.ts";
-import { listUserCounts } from "../../../domain/access/sign-in-lockout.ts";
-import { withOwnName } from "../../../domain/boxes/box-names.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { RecoveryNotice } from "../../../domain/reports/mail-queue.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { type PlaceNetworks, stickNetworkName } from "#domain/access/place-networks.ts";
+import { findRecoveryCode } from "#domain/access/recovery-code.ts";
+import { listUserCounts } from "#domain/access/sign-in-lockout.ts";
+import { withOwnName } from "#domain/boxes/box-names.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { RecoveryNotice } from "#domain/reports/mail-queue.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { nextVersion } from "../optimistic-locking.ts";
 import { signedOut } from "../people/slips.ts";

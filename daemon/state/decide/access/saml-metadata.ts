@@ -1,18 +1,19 @@
 // Decides commands for the boxes' own SAML key, and for metadata that is read from a provider's address.
-import { defined } from "../../../domain/defined.ts";
+
 import type {
   DescribedProvider,
   IdentityProvider,
   MetadataProblem,
   SamlKey,
-} from "../../../domain/access/identity-provider.ts";
-import type { ProviderName } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/access/identity-provider.ts";
+import { defined } from "#domain/defined.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface SamlMetadataCommands {
   /** Stores the key unless there is one: providers may already have been given that. */

@@ -1,8 +1,5 @@
 // Browser sessions, and the failed attempts that lock a sign-in.
-import { hasLevel, markedTriesFrom } from "../../feature-levels.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+
 import {
   countOf,
   isUserLock,
@@ -10,16 +7,20 @@ import {
   type LockKind,
   listUserCounts,
   type TryCount,
-  withWrongTry,
-} from "../../../domain/access/sign-in-lockout.ts";
-import { isAdministrator, isUserActive } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+  withFailedAttempt,
+} from "#domain/access/sign-in-lockout.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isAdministrator, isUserActive } from "#domain/people/user.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, markedTriesFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { isObserverBox } from "../boxes/observers.ts";
-import { consumeSignIn } from "./sign-in-providers.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
+import { consumeSignIn } from "./sign-in-providers.ts";
 
 export interface SignInCommands {
   /** At the per-user session limit, the session that the caller names as `oldest` is ended. */
@@ -41,9 +42,9 @@ export interface SignInCommands {
     answer: Done;
   };
   "forgive-tries": { input: { subject: string }; answer: Done };
-  /** Clears all of a user's wrong tries, at an administrator's request. */
+  /** Clears all of a user's failed attempts, at an administrator's request. */
   "unlock-user": { input: { user: UserId }; answer: Done };
-  /** Clears the wrong tries of a terminal, box, scanner or address, at an administrator's request. */
+  /** Clears the failed attempts of a terminal, box, scanner or address, at an administrator's request. */
   "unlock-place": { input: { kind: LockKind; place: string }; answer: Done };
 }
 
@@ -74,7 +75,7 @@ export const signInCommands: CommandTable<SignInCommands> = {
   },
   "sign-out-user": { decide: signOutUser, level: 3, ...usualRules.operator("people.change") },
   "count-wrong-try": {
-    decide: countWrongTry,
+    decide: countFailedAttempt,
     level: 1,
     observer: "nothing",
     permission: "none",
@@ -82,7 +83,7 @@ export const signInCommands: CommandTable<SignInCommands> = {
     repeat: "by-id",
   },
   "forgive-tries": {
-    decide: forgiveTries,
+    decide: forgiveAttempts,
     level: 1,
     observer: "nothing",
     permission: "none",
@@ -141,19 +142,24 @@ function signOutUser(command: Command<"sign-out-user">, view: View): Done | Refu
   return done;
 }
 
-export function countWrongTry(command: Command<"count-wrong-try">, view: View): Done {
+export function countFailedAttempt(command: Command<"count-wrong-try">, view: View): Done {
   const isMarked = hasLevel(view, markedTriesFrom);
   const { at, bookedAt: now = at } = view.stamp;
   for (const count of command.subjects) {
     const { subject, limit } = count;
-    const lock = withWrongTry(view.get(keys.lock(subject)), limit, now, isMarked ? { ...count, at } : { at });
+    const lock = withFailedAttempt(
+      view.get(keys.lock(subject)),
+      limit,
+      now,
+      isMarked ? { ...count, at } : { at },
+    );
     if (lock.tries.length > 0) view.put(keys.lock(subject), isMarked ? { ...lock, subject } : lock);
   }
   return done;
 }
 
-/** A right try that a box reports after an outage clears only the wrong ones before it. */
-export function forgiveTries(command: Command<"forgive-tries">, view: View): Done {
+/** A successful attempt that a box reports after an outage clears only the wrong ones before it. */
+export function forgiveAttempts(command: Command<"forgive-tries">, view: View): Done {
   const key = keys.lock(command.subject);
   const lock = view.get(key);
   if (!lock) return done;

@@ -1,13 +1,13 @@
 // Finds the rights with which the sender of a command sets or confirms a user's credential.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { intersectRights } from "../../../domain/access/credential-trust.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { hasPermission } from "../../../domain/access/role-permissions.ts";
-import type { SetterRights } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { listBrowserCredentials } from "../../trusted-credentials.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { intersectRights } from "#domain/access/credential-trust.ts";
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { SetterRights } from "#domain/people/user.ts";
+import { listBrowserCredentials } from "#state/access/trusted-credentials.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findOperator, isSamePerson, releasesEverywhere } from "./limited-operators.ts";
 
 /** Whoever can sign in as a user may be the one who acts in their name. */

@@ -1,40 +1,37 @@
 // Decides commands for identity providers, their responses, and second factors.
-import { defined } from "../../../domain/defined.ts";
+
 import {
   type IdentityProvider,
   type ProvenSignIn,
   providerSignInTimeoutMs,
   type SecondFactor,
   signInReplayWindowMs,
-} from "../../../domain/access/identity-provider.ts";
-import type { ProviderName, UserId } from "../../../domain/ids.ts";
-import type { PasskeyUse } from "../../../domain/access/passkey.ts";
-import { personFields } from "../../../domain/people/person-fields.ts";
-import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
-import { parseAccount, splitWindowsNames, withWindowsName } from "../../../domain/people/windows-name.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
-import type { ServiceSubject, User } from "../../../domain/people/user.ts";
-import { federationsFrom, hasLevel, windowsNamesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import { type ProviderMemberships, withMemberships } from "../../service-groups.ts";
-import type { View } from "../../transaction-view.ts";
-import { findAuditChanges } from "../reports/audit-comparison.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/access/identity-provider.ts";
+import type { PasskeyUse } from "#domain/access/passkey.ts";
+import { maySignInAt } from "#domain/access/provider-trust.ts";
+import { maySendSecret, refuseWithoutSecret, webDestination } from "#domain/access/secret-destination.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import { defined } from "#domain/defined.ts";
+import type { ProviderName, UserId } from "#domain/ids.ts";
+import { personFields } from "#domain/people/person-fields.ts";
+import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
+import type { ServiceSubject, User } from "#domain/people/user.ts";
+import { parseAccount, splitWindowsNames, withWindowsName } from "#domain/people/windows-name.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { withholdFromProvider } from "#state/access/voter-secrets.ts";
+import { federationsFrom, hasLevel, windowsNamesFrom } from "#state/feature-levels.ts";
+import { type ProviderMemberships, withMemberships } from "#state/people/service-groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { spendPasskey } from "./passkeys.ts";
-import {
-  maySendSecret,
-  refuseWithoutSecret,
-  webDestination,
-} from "../../../domain/access/secret-destination.ts";
-import { maySignInAt } from "../../../domain/access/provider-trust.ts";
-import { tracksControl } from "./key-makers.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { findAuditChanges } from "../reports/audit-comparison.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
-import { withholdFromProvider } from "../../voter-secrets.ts";
+import { tracksControl } from "./key-makers.ts";
+import { spendPasskey } from "./passkeys.ts";
 
 export interface SignInProviderCommands {
   "set-provider": {

@@ -1,30 +1,27 @@
 // Grants and recalls allowances. What a box spends or returns of one is booked only from its journal.
-import { type Account, availableCredit, withOwedAmount } from "../../../domain/money/account.ts";
-import { type AccountId, type BoxId, ownerOf } from "../../../domain/ids.ts";
-import { listSlices } from "../../../domain/money/copier-slice.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
+
 import {
   type Allowance,
   computeAllowanceIncrease,
+  computeBudgetAllowanceIncrease,
   openAllowance,
   outstandingAllowance,
-  computeBudgetAllowanceIncrease,
-} from "../../../domain/boxes/offline-allowance.ts";
-import { isBudgetAccount } from "../../../domain/limits/purse.ts";
-import {
-  computeQuotaAllowanceIncrease,
-  isQuotaAccount,
-  type QuotaAccount,
-} from "../../../domain/limits/quota.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import { quotaAccountAt } from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/boxes/offline-allowance.ts";
+import { type AccountId, type BoxId, ownerOf } from "#domain/ids.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import { computeQuotaAllowanceIncrease, isQuotaAccount, type QuotaAccount } from "#domain/limits/quota.ts";
+import { type Account, availableCredit, withOwedAmount } from "#domain/money/account.ts";
+import { listSlices } from "#domain/money/copier-slice.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { quotaAccountAt } from "#state/limits/remaining-quota.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { bookDueRefill } from "../limits/budget-booking.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { bookDueGrants } from "../money/grant-booking.ts";
 import { saveQuotaAccount } from "../limits/quota-counts.ts";
+import { bookDueGrants } from "../money/grant-booking.ts";
 
 export interface AllowanceCommands {
   /** Adds to the allowance of the box that a user is at. `wanted` is the price of their held jobs. */

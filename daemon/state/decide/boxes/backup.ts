@@ -1,6 +1,5 @@
 // Decides nightly backups: administrators set the plan, and one box claims each run.
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
+
 import {
   type BackupFailure,
   type BackupFile,
@@ -10,16 +9,18 @@ import {
   isBackupRunningElsewhere,
   maxBackupsKept,
   type NightlyBackup,
-} from "../../../domain/boxes/nightly-backup.ts";
-import { timePattern } from "../../../domain/limits/opening-hours.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { folderPathPattern, serverOf } from "../../../domain/jobs/scan.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/boxes/nightly-backup.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { folderPathPattern, serverOf } from "#domain/jobs/scans/scan.ts";
+import { timePattern } from "#domain/limits/opening-hours.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface BackupCommands {
   /**

@@ -1,6 +1,6 @@
 // Keeps the certificates in a box's record: the one that it presents, its next one, and those that are
 // revoked.
-import type { BoxRecord, BoxRole } from "../../../domain/boxes/box.ts";
+import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
 
 /** A certificate lasts a year and is renewed once in that time, or more often if a response gets lost. */
 export const maxSerials = 32;

@@ -1,10 +1,10 @@
 // Records that a box has come back to its cluster, by a renewal of its expired certificate or with a token.
-import type { BoxRecord } from "../../../domain/boxes/box.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { boxReturnsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { boxReturnsFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listRevokedSerials } from "./box-certificates.ts";
 
 /** Returns the field that records a box's return as an observer, which administrators are shown. */

@@ -1,16 +1,12 @@
 // Decides changes of the place's calendar and time zone.
-import {
-  type CalendarRequest,
-  changeCalendar,
-  validateCalendar,
-} from "../../../domain/boxes/place-calendar.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, placeTimeFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { calendarOf } from "../../place-time.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import { type CalendarRequest, changeCalendar, validateCalendar } from "#domain/boxes/place-calendar.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, placeTimeFrom } from "#state/feature-levels.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
 export interface CalendarCommands {
   /** Records the zone that the settings name. With `hasPast`, the days until now keep their beginnings. */

@@ -1,31 +1,40 @@
 // Decides cluster membership: boxes join with a single-use token, report their details, and can be removed
 // permanently.
-import type { Theft } from "../../../domain/access/secret-owner.ts";
-import { withOwnName } from "../../../domain/boxes/box-names.ts";
+import type { Theft } from "#domain/access/secret-owner.ts";
 import {
-  boxOutOfUseMs,
   type BoxRecord,
   type BoxRole,
+  boxOutOfUseMs,
   type CutOffLimits,
   hasVotingPost,
   type KeyPlace,
-} from "../../../domain/boxes/box.ts";
-import { type InvitedBox, isJoinTokenValid, joinTokenMs } from "../../../domain/boxes/join-token.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type BoxId, isName } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { maxSiteBoxes } from "../../../domain/people/organisational-unit.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { dayMs } from "../../../domain/time-units.ts";
+} from "#domain/boxes/box.ts";
+import { withOwnName } from "#domain/boxes/box-names.ts";
+import { type InvitedBox, isJoinTokenValid, joinTokenMs } from "#domain/boxes/join-token.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, isName } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { maxSiteBoxes } from "#domain/people/organisational-unit.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
 import {
   featureLevelOf,
-  listedSecretsFrom,
-  sharedUuidsFrom,
   hasLevel,
   invitedBoxesFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+  listedSecretsFrom,
+  sharedUuidsFrom,
+} from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import {
+  type CommandHeader,
+  type CommandOf,
+  type CommandTable,
+  type Done,
+  done,
+  usualRules,
+} from "../command-table.ts";
+import { nextVersion } from "../optimistic-locking.ts";
 import { endAlerts } from "../reports/alerts.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import {
@@ -35,15 +44,6 @@ import {
   withRole,
 } from "./box-certificates.ts";
 import { describeReturn, readmitBox } from "./box-returns.ts";
-import {
-  type CommandHeader,
-  type CommandOf,
-  type CommandTable,
-  done,
-  type Done,
-  usualRules,
-} from "../command-table.ts";
-import { nextVersion } from "../optimistic-locking.ts";
 import { isObserverBox } from "./observers.ts";
 import { recordExposure } from "./secret-withdrawal.ts";
 import { handOverSettings } from "./settings.ts";

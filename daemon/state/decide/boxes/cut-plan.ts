@@ -1,10 +1,10 @@
 // Decides the command that sets the plan for a cut.
-import { type CutPlan, maxPlannedAmount } from "../../../domain/boxes/cut-plan.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+import { type CutPlan, maxPlannedAmount } from "#domain/boxes/cut-plan.ts";
+import type { Money } from "#domain/money/money.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { auditChange } from "../printers/setup-changes.ts";

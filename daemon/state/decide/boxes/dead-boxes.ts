@@ -1,14 +1,14 @@
 // Declares a box dead, which frees its reservations and allowances. Earlier charges that it reports
 // afterwards go to the suspense account.
-import type { AccountId, BoxId, ReservationId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { boxReturnsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { releaseAllowance } from "./allowances.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import type { AccountId, BoxId, ReservationId } from "#domain/ids.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { boxReturnsFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { cancelReservation } from "../jobs/settle.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { releaseAllowance } from "./allowances.ts";
 import { putBox } from "./upgrades.ts";
 
 export interface DeadBoxCommands {

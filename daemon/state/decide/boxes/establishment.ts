@@ -1,27 +1,27 @@
 // Decides the command that sets the establishment's name, logo and description.
-import { checkNetworks, keepLogins } from "../../../domain/access/place-networks.ts";
-import type { CalendarRequest } from "../../../domain/boxes/place-calendar.ts";
-import { parsePublicAddress } from "../../../domain/boxes/public-address.ts";
-import { defined } from "../../../domain/defined.ts";
+import { checkNetworks, keepLogins } from "#domain/access/place-networks.ts";
 import {
+  changesUsage,
   type Establishment,
   type Logo,
   maxEstablishmentNameLength,
   maxLogoBytes,
   type PlaceDescription,
-  changesUsage,
-} from "../../../domain/boxes/establishment.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, placeDescriptionFrom, placeUsageFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/boxes/establishment.ts";
+import type { CalendarRequest } from "#domain/boxes/place-calendar.ts";
+import { parsePublicAddress } from "#domain/boxes/public-address.ts";
+import { paperOfRegion } from "#domain/boxes/region.ts";
+import { defined } from "#domain/defined.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, placeDescriptionFrom, placeUsageFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { mailOpenedConsole } from "../access/recovery-codes.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { auditChange } from "../printers/setup-changes.ts";
 import { saveCalendar } from "./calendar.ts";
-import { paperOfRegion } from "../../../domain/boxes/region.ts";
 
 export interface EstablishmentCommands {
   /** What is left out stays, except that a `title` replaces both lines. A `logo` of null removes the logo. */

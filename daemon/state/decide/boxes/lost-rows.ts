@@ -1,13 +1,13 @@
 // Lists what a box had booked in a ledger that the site left behind: by going on without it, or by a restore.
-import { defined } from "../../../domain/defined.ts";
-import { type AccountId, type BoxId, rowId } from "../../../domain/ids.ts";
-import { heldPaymentId } from "../../../domain/money/held-payment.ts";
-import { type LostRow, maxLostRowsAtOnce } from "../../../domain/money/lost-row.ts";
-import { contraAccountOf, maxMovementAmount } from "../../../domain/money/movement.ts";
-import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountId, type BoxId, rowId } from "#domain/ids.ts";
+import { heldPaymentId } from "#domain/money/held-payment.ts";
+import { type LostRow, maxLostRowsAtOnce } from "#domain/money/lost-row.ts";
+import { contraAccountOf, maxMovementAmount } from "#domain/money/movement.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { holdPayment } from "../money/held-payments.ts";
 import { findRow } from "../money/rows.ts";
 import { bookToSuspense } from "../money/suspense.ts";

@@ -1,18 +1,14 @@
 // Limits which commands an observer is allowed to send. An observer's disk could be stolen, so on its own it
 // is trusted only with commands about jobs, cards, printers and its machines' change. Any other command must
 // come with a user's browser session, opened by a voter.
-import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasPermission } from "../../../domain/access/role-permissions.ts";
-import {
-  isSessionExpired,
-  isSessionOfCurrentStay,
-  userOfSession,
-} from "../../../domain/access/session-lifetime.ts";
-import { isAdministrator, isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Command } from "../../commands.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import { isSessionExpired, isSessionOfCurrentStay, userOfSession } from "#domain/access/session-lifetime.ts";
+import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { apiKeyOf } from "../access/api-keys.ts";
 import type { ObserverRule } from "../command-table.ts";
 import { isMachineChange } from "../money/machine-change.ts";

@@ -1,9 +1,10 @@
 // Tells observers from voters, and limits the money that an observer may take in per day.
-import { type Money, money } from "../../../domain/money/money.ts";
-import { currentTakings, dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { currentTakings, dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 export const isObserverBox = (view: View): boolean => view.get(keys.box(view.box))?.role === "observer";
 

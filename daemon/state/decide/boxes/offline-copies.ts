@@ -1,9 +1,9 @@
 // Books the copies of a journal at the price, and to the payer and quotas, that the cut-off box chose.
-import type { Hold } from "../../../domain/jobs/reservation.ts";
-import { money, zero } from "../../../domain/money/money.ts";
-import type { JournalFact } from "../../journal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { Hold } from "#domain/jobs/charges/reservation.ts";
+import { money, zero } from "#domain/money/money.ts";
+import type { JournalFact } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { hasJobEnded } from "../jobs/job-ending.ts";
 import { openPurse } from "../money/holds.ts";
 import { bookJudgedCopies, findCopyingUser } from "../printers/copier-charges.ts";

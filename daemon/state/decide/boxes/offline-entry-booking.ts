@@ -1,60 +1,55 @@
 // Books one fact of a box's journal. It has already happened, so it is never refused. It is booked unchanged
 // if it still fits the current state, and otherwise to the suspense account.
-import { availableCredit, postAmount } from "../../../domain/money/account.ts";
-import { assert } from "../../../domain/bug.ts";
-import { defined } from "../../../domain/defined.ts";
-import { heldPaymentId } from "../../../domain/money/held-payment.ts";
+
+import { cutOffTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { assert } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
+import { type CommandId, type JobId, type ReservationId, reservationId, userAccount } from "#domain/ids.ts";
+import { type Hold, type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import { availableCredit, postAmount } from "#domain/money/account.ts";
+import { heldPaymentId } from "#domain/money/held-payment.ts";
+import { money } from "#domain/money/money.ts";
+import { contraAccountOf } from "#domain/money/movement.ts";
+import type { TillLine } from "#domain/money/till.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
-  type CommandId,
-  type JobId,
-  type ReservationId,
-  reservationId,
-  userAccount,
-} from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import { contraAccountOf } from "../../../domain/money/movement.ts";
-import { cutOffTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { type Hold, type Reservation, userOfReservation } from "../../../domain/jobs/reservation.ts";
-import type { TillLine } from "../../../domain/money/till.ts";
-import {
-  type JournaledCommand,
   type JournalEntry,
+  type JournaledCommand,
   type JournalFact,
   listMoneySteps,
   type MoneyStep,
-} from "../../journal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { addPaymentToAllowance, bookAllowanceUse } from "./allowances.ts";
-import type { PlainAct } from "../command-table.ts";
-import { holdPayment } from "../money/held-payments.ts";
-import { endJob, hasJobEnded } from "../jobs/job-ending.ts";
-import { acceptJob, changeJob, claimJob, describeDocument } from "../jobs/jobs.ts";
-import { disownJob } from "../jobs/senders.ts";
-import { contraLeg, customerLeg, toRowUserFields } from "../money/legs.ts";
-import { confirmMessage, notifyRefusal } from "../reports/notifications.ts";
-import { countObserverTakings, isObserverBox } from "./observers.ts";
-import { requestPrintApproval } from "../limits/print-approvals.ts";
-import { isInLedger, storeIdempotencyRecord } from "../repeated-commands.ts";
-import { recordRefusal } from "../jobs/reserve.ts";
+} from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import {
-  countWrongTry,
+  countFailedAttempt,
   endSession,
-  forgiveTries,
+  forgiveAttempts,
   openSession,
   seeSession,
 } from "../access/sessions-and-lockout.ts";
-import { bookSettlement, cancelReservation } from "../jobs/settle.ts";
 import { spendSecondFactor } from "../access/sign-in-providers.ts";
+import type { PlainAct } from "../command-table.ts";
+import { endJob, hasJobEnded } from "../jobs/job-ending.ts";
+import { acceptJob, changeJob, claimJob, describeDocument } from "../jobs/jobs.ts";
+import { recordRefusal } from "../jobs/reserve.ts";
+import { disownJob } from "../jobs/senders.ts";
+import { bookSettlement, cancelReservation } from "../jobs/settle.ts";
+import { bookUnreservedPrint } from "../jobs/unreserved-prints.ts";
+import { requestPrintApproval } from "../limits/print-approvals.ts";
+import { holdPayment } from "../money/held-payments.ts";
+import { openPurse } from "../money/holds.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "../money/legs.ts";
 import { bookToSuspense } from "../money/suspense.ts";
 import { bookJournalledTillCommand, type DrawerCommand } from "../money/till-opening-and-closing.ts";
 import { handOutReceipt, recordOfflinePayment, rememberReceipt } from "../money/tills.ts";
 import type { PayingTill } from "../money/top-ups-and-corrections.ts";
 import { taxPayment, toPaidPart, vatOfPaidPart } from "../money/vat.ts";
+import { isInLedger, storeIdempotencyRecord } from "../repeated-commands.ts";
+import { confirmMessage, notifyRefusal } from "../reports/notifications.ts";
+import { addPaymentToAllowance, bookAllowanceUse } from "./allowances.ts";
+import { countObserverTakings, isObserverBox } from "./observers.ts";
 import { bookJournalledCopies } from "./offline-copies.ts";
-import { bookUnreservedPrint } from "../jobs/unreserved-prints.ts";
-import { openPurse } from "../money/holds.ts";
 
 interface BookingContext {
   readonly entry: JournalEntry;
@@ -156,8 +151,8 @@ const commandHandlers: {
   "claim-job": claimJob,
   "disown-job": disownJob,
   "cancel-job": replayCancel,
-  "count-wrong-try": countWrongTry,
-  "forgive-tries": forgiveTries,
+  "count-wrong-try": countFailedAttempt,
+  "forgive-tries": forgiveAttempts,
   "open-session": openSession,
   "see-session": seeSession,
   "end-session": endSession,

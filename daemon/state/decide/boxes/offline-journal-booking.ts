@@ -1,16 +1,16 @@
 // Books a box's journal. Each entry is booked once and in order, and none is refused.
 
-import type { PassphraseHashes } from "../../../domain/boxes/nightly-backup.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { DrainPosition, JournalEntry } from "../../journal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { bookFact, isKnownFact } from "./offline-entry-booking.ts";
+import type { PassphraseHashes } from "#domain/boxes/nightly-backup.ts";
+import { errorMessage } from "#domain/error-message.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, sharedFindingsFrom } from "#state/feature-levels.ts";
+import type { DrainPosition, JournalEntry } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { auditSuspense } from "../money/suspense.ts";
-import { hasLevel, sharedFindingsFrom } from "../../feature-levels.ts";
+import { bookFact, isKnownFact } from "./offline-entry-booking.ts";
 
 export interface DrainCommands {
   drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };

@@ -1,18 +1,23 @@
 // Lets pages at a cut-off box draw on the plan for a cut. What they lack is added to the box's temporary view of
 // their quotas and their purse, so that the usual holds decide.
-import { withSpendable } from "../../../domain/boxes/cut-plan.ts";
-import { userAccount } from "../../../domain/ids.ts";
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
-import { payingAccount } from "../../../domain/limits/purse.ts";
-import { measureOf, noUse, quotaUseOf } from "../../../domain/limits/quota-usage.ts";
-import { type PlanRoom, spendableCredit } from "../../../domain/money/account.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import { computePlannedCredit, countCovered, planRoomOf, readPlannedQuota } from "../../plan-room.ts";
-import type { PricedPages } from "../../pricing.ts";
-import { type CountedLimit, lentAccountOf, quotaLimitsFor } from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
+import { withSpendable } from "#domain/boxes/cut-plan.ts";
+import { userAccount } from "#domain/ids.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import { payingAccount } from "#domain/limits/purse.ts";
+import { measureOf, noUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
+import { type PlanRoom, spendableCredit } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { type CountedLimit, lentAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import type { PricedPages } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import {
+  computePlannedCredit,
+  countCovered,
+  planRoomOf,
+  readPlannedQuota,
+} from "#state/storage/plan-room.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /**
  * Returns the value that the pages draw, or undefined if no plan covers the payer. A page counts once, however

@@ -1,10 +1,10 @@
 // Hands what was set up for a replaced box to the box that took its post.
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId, CopierName, PrinterName, SourceName, TillName } from "../../../domain/ids.ts";
-import { notFound, type Refusal } from "../../../domain/refusal.ts";
-import { isActKeptAt, isPrinterAt, isRunAt, type PostPart } from "../../box-post.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, CopierName, PrinterName, SourceName, TillName } from "#domain/ids.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { isActKeptAt, isPrinterAt, isRunAt, type PostPart } from "#state/box-post.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { moveTillFromBox } from "../money/till-lines.ts";
 import { nextVersion } from "../optimistic-locking.ts";

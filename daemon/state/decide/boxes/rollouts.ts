@@ -6,17 +6,17 @@ import {
   isRolloutOpen,
   isSameKind,
   isSameRelease,
-  reportedStages,
   type Rollout,
   type RolloutFile,
   type RolloutRelease,
+  reportedStages,
   type UpdateReport,
-} from "../../../domain/boxes/rollout.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/boxes/rollout.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 

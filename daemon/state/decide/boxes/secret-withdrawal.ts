@@ -1,9 +1,13 @@
 // Decides how the secrets that observers held before feature level 5, and do not need, are taken from them.
-import type { ExposedSecret, SecretOwner } from "../../../domain/access/secret-owner.ts";
-import type { ProviderName, SourceName } from "../../../domain/ids.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { withholdFromProvider, withholdFromSource, withholdFromWebhook } from "../../voter-secrets.ts";
+import type { ExposedSecret, SecretOwner } from "#domain/access/secret-owner.ts";
+import type { ProviderName, SourceName } from "#domain/ids.ts";
+import {
+  withholdFromProvider,
+  withholdFromSource,
+  withholdFromWebhook,
+} from "#state/access/voter-secrets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
 export interface SecretWithdrawalCommands {

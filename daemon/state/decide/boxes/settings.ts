@@ -6,13 +6,13 @@ import {
   type SettingsReport,
   type StoredSetting,
   type StoredSettings,
-} from "../../../domain/boxes/stored-settings.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, sharedSettingsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/boxes/stored-settings.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, sharedSettingsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 

@@ -1,14 +1,14 @@
 // Decides the commands that write the first records of a new box's state, decline a first step, and record a
 // restore from a backup.
-import { type DeclinableStep, declinableSteps } from "../../../domain/boxes/first-steps.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { ownFeatureLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { type DeclinableStep, declinableSteps } from "#domain/boxes/first-steps.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { putBox } from "./upgrades.ts";
 import { raiseLevel, takePost } from "./cluster.ts";
+import { putBox } from "./upgrades.ts";
 
 export interface SystemCommands {
   "init-box": {

@@ -1,8 +1,9 @@
 // Rolling upgrades: boxes of two versions work together, and new features begin once every box has them.
-import { withOwnName } from "../../../domain/boxes/box-names.ts";
-import { type BoxRecord, blockingLevelOf } from "../../../domain/boxes/box.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { type BoxRecord, blockingLevelOf } from "#domain/boxes/box.ts";
+import { withOwnName } from "#domain/boxes/box-names.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /**
  * Every change of a box's record must pass here, where the boxes at each feature level are counted. The

@@ -1,10 +1,11 @@
 // Stores users' permissions to read their cloud files, at most one per cloud service.
-import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { CloudAccess, CloudKind } from "#domain/jobs/scans/cloud.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { findOpenUser } from "../users.ts";
 
 export interface CloudCommands {

@@ -1,25 +1,25 @@
 // Decides delegations, and who may release another user's job.
 
+import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
 import {
   type Delegation,
   isDelegationActive,
   isShareable,
   maxDelegationMs,
   noDelegationEnd,
-} from "../../../domain/jobs/delegation.ts";
-import type { PrinterName, UserId } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasPermission, isWithinReach, reachOf } from "../../../domain/access/role-permissions.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { judgeStoredRight } from "../../rights.ts";
-import type { TimedReader, View } from "../../transaction-view.ts";
+} from "#domain/jobs/delegation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isTrustedToRelease, isTrustedWithAdminRight } from "#state/access/trusted-credentials.ts";
+import { judgeStoredRight } from "#state/limits/rights.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { TimedReader, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { isTrustedToRelease, isTrustedWithAdminRight } from "../../trusted-credentials.ts";
 import { ownerOfJob, userOfLogin } from "../users.ts";
 
 export interface DelegationCommands {

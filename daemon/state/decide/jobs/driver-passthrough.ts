@@ -1,43 +1,43 @@
 // Handles queues that pass originals to the printer. Ties such a queue to a driver, chooses between the
 // original and a conversion at each release, and records overruns (jobs that printed more pages than were
 // counted).
-import type { Actor } from "../../../domain/access/actor.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId } from "#domain/ids.ts";
+import { nameOverrun } from "#domain/jobs/charges/overrun.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import {
   type ConversionEngine,
   type MissingFeatures,
   type PrintPlan,
   planPrint,
-} from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
+} from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   type PackedFacts,
   passThroughFormats,
   type Ticket,
   toPrintFormat,
-} from "../../../domain/jobs/document.ts";
-import type { DriverOption } from "../../../domain/jobs/driver-file.ts";
+} from "#domain/jobs/document.ts";
+import type { DriverOption } from "#domain/jobs/driver-file.ts";
 import {
   listLostOptions,
   type OriginalPlan,
   planOriginal,
   withoutDriverOption,
-} from "../../../domain/jobs/driver-passthrough.ts";
-import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
-import type { JobId } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import { nameOverrun } from "../../../domain/jobs/overrun.ts";
-import type { Quote } from "../../../domain/jobs/price.ts";
-import type { Printer, Queue } from "../../../domain/printers/printing.ts";
-import type { QueueDriver } from "../../../domain/printers/queue-driver.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { driverCommandsFrom, hasLevel, originalsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { readTable, setTableEntry } from "../../tables.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
+} from "#domain/jobs/driver-passthrough.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import type { QueueDriver } from "#domain/printers/queue-driver.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { driverCommandsFrom, hasLevel, originalsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import { readTable, setTableEntry } from "#state/storage/tables.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 
 export interface OriginalCommands {
   "clear-overrun": { input: { job: JobId }; answer: Done };

@@ -1,38 +1,38 @@
 // Ends a job: deletes its record from the state and writes one permanent ledger row.
-import { defined } from "../../../domain/defined.ts";
-import { plainTicket, type SizeClass } from "../../../domain/jobs/document.ts";
-import type { DriverOption } from "../../../domain/jobs/driver-file.ts";
-import { fitGroups } from "../../../domain/people/group-nesting.ts";
-import { type CommandId, type JobId, type ReservationId, rowId } from "../../../domain/ids.ts";
-import { isLatePages } from "../../../domain/jobs/job-parts.ts";
-import { defaultDeletionReason, hasStrength, type Job } from "../../../domain/jobs/job.ts";
-import type { Actor, JobReport, JobRow, Row } from "../../../domain/money/ledger.ts";
-import { money } from "../../../domain/money/money.ts";
-import { countSides } from "../../../domain/jobs/output-order.ts";
-import { isPool } from "../../../domain/printers/pool.ts";
-import { type PriceLine, type Suggestion, quoteDocument } from "../../../domain/jobs/price.ts";
-import { displayName } from "../../../domain/printers/printing.ts";
-import type { Attribution } from "../../../domain/limits/quota-usage.ts";
-import type { Savings } from "../../../domain/reports/saving.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { toPaidByFacts } from "../../budgets.ts";
-import type { Message } from "../../../domain/reports/user-notification.ts";
+import { defined } from "#domain/defined.ts";
+import { type CommandId, type JobId, type ReservationId, rowId } from "#domain/ids.ts";
+import { type PriceLine, quoteDocument, type Suggestion } from "#domain/jobs/charges/price.ts";
+import { plainTicket, type SizeClass } from "#domain/jobs/document.ts";
+import type { DriverOption } from "#domain/jobs/driver-file.ts";
+import { defaultDeletionReason, hasStrength, type Job } from "#domain/jobs/job.ts";
+import { isLatePages } from "#domain/jobs/job-parts.ts";
+import { countSides } from "#domain/jobs/options/output-order.ts";
+import { encodeSizeChanges, type SizeChange } from "#domain/jobs/paper/size-change.ts";
+import type { Attribution } from "#domain/limits/quota-usage.ts";
+import type { Actor, JobReport, JobRow, Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { fitGroups } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { isPool } from "#domain/printers/pool.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import type { Savings } from "#domain/reports/saving.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
 import {
   attemptRowsFrom,
   featureLevelOf,
   hasLevel,
   reportFieldsFrom,
   widerErasureFrom,
-} from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { findPricesOfQueue } from "../../pricing.ts";
-import { activityOfChoice } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#state/feature-levels.ts";
+import { toPaidByFacts } from "#state/money/budgets.ts";
+import { activityOfChoice } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { findPricesOfQueue } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { notifyUser, notifyUserAlways, removeJobMessages } from "../reports/notifications.ts";
-import { endOrderOf } from "./print-room-holds.ts";
 import { ownerOfJob } from "../users.ts";
-import { encodeSizeChanges, type SizeChange } from "../../../domain/jobs/size-change.ts";
+import { endOrderOf } from "./print-room-holds.ts";
 
 export interface Ending {
   /** Price lines for what was printed, by paper size and colour. */

@@ -1,10 +1,10 @@
 // Decides the command that defines the custom fields of jobs.
-import { type JobField, maxJobFields } from "../../../domain/jobs/job-field.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+import { type JobField, maxJobFields } from "#domain/jobs/job-field.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface JobFieldCommands {
   /** Replaces the whole ordered list of custom job fields. */

@@ -1,11 +1,11 @@
 // Checks the choice of who pays for a waiting job. The release checks it again.
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { budgetsFrom, hasLevel } from "../../feature-levels.ts";
-import { choosePurse } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { budgetsFrom, hasLevel } from "#state/feature-levels.ts";
+import { choosePurse } from "#state/money/purse-choice.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { ownerOfJob } from "../users.ts";
 
 /** Refuses a purse that the job's owner does not have. Somebody who releases for the owner may not choose. */

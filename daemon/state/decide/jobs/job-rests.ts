@@ -1,22 +1,23 @@
 // Holds the rest of a stopped print as a job of its own, in the transaction that settles the print.
-import type { MissingFeatures } from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { PackedFacts, Ticket } from "../../../domain/jobs/document.ts";
-import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
-import type { Settlement } from "../../../domain/jobs/final-charge.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import { type Job, type RestOrigin, waitingReasons } from "../../../domain/jobs/job.ts";
-import { maxRests, restIdOf, restNumberOf } from "../../../domain/jobs/job-parts.ts";
-import { buildRestTicket, describeResumable, isBreakdown } from "../../../domain/jobs/job-rest.ts";
-import { countSides, splitIntoBatches } from "../../../domain/jobs/output-order.ts";
-import type { Printer } from "../../../domain/printers/printing.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { hasLevel, restsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import type { PrintWay } from "./driver-passthrough.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { MissingFeatures } from "#domain/jobs/conversion-plan.ts";
+import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
+import { type Job, type RestOrigin, waitingReasons } from "#domain/jobs/job.ts";
+import { maxRests, restIdOf, restNumberOf } from "#domain/jobs/job-parts.ts";
+import { buildRestTicket, describeResumable, isBreakdown } from "#domain/jobs/job-rest.ts";
+import { countSides, splitIntoBatches } from "#domain/jobs/options/output-order.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { hasLevel, restsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { ownerOfJob } from "../users.ts";
+import type { PrintWay } from "./driver-passthrough.ts";
 
 /** Nobody could fetch the rest of a job without an owner, and the print room finishes its orders itself. */
 export function toResumableField(

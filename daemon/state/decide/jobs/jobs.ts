@@ -1,62 +1,58 @@
 // Decides commands on held jobs: accept, describe, change, claim, assign, move and cancel.
-import { mayUndo } from "../../../domain/access/actor.ts";
-import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
-import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
-import { defined } from "../../../domain/defined.ts";
-import { maxTicketCopies, type Ticket } from "../../../domain/jobs/document.ts";
-import { describeArrival } from "../../../domain/jobs/driver-passthrough.ts";
-import type { HoldPeriod } from "../../../domain/jobs/hold-until.ts";
-import type { JobId, QueueName, UserId } from "../../../domain/ids.ts";
+import { mayUndo } from "#domain/access/actor.ts";
+import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, QueueName, UserId } from "#domain/ids.ts";
+import { maxTicketCopies, type Ticket } from "#domain/jobs/document.ts";
+import { describeArrival } from "#domain/jobs/driver-passthrough.ts";
+import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
 import {
   hasStrength,
   isHeld,
   isPendingDeletion,
   isUnowned,
-  maySenderBe,
   type Job,
   type JobDocument,
+  maySenderBe,
   type Sender,
   waitingReasons,
-} from "../../../domain/jobs/job.ts";
+} from "#domain/jobs/job.ts";
+import { checkJobFieldValues, type JobFieldValues, withJobFieldValues } from "#domain/jobs/job-field.ts";
+import { appendStep } from "#domain/jobs/sender-steps.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { noActivity } from "#domain/people/organisational-unit.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import { badInput, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import {
-  checkJobFieldValues,
-  type JobFieldValues,
-  withJobFieldValues,
-} from "../../../domain/jobs/job-field.ts";
-import { displayName } from "../../../domain/printers/printing.ts";
-import { type Purse, budgetOwnerOf } from "../../../domain/limits/purse.ts";
-import { badInput, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { isUserActive } from "../../../domain/people/user.ts";
-import {
+  addressUseFrom,
   hasLevel,
   memoryProblemFrom,
   placeholderProblemsFrom,
   reflowFrom,
   senderAddressFrom,
   senderStepsFrom,
-  addressUseFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#state/feature-levels.ts";
+import { rememberActivity } from "#state/money/activities.ts";
+import { findPurseOutsideActivities, type NamedAccount } from "#state/money/purse-choice.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import {
   type CommandHeader,
   type CommandOf,
   type CommandTable,
-  done,
   type Done,
+  done,
   usualRules,
 } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { notifyUser, removeJobMessages } from "../reports/notifications.ts";
+import { ownerOfJob } from "../users.ts";
 import { endJob, hasJobEnded } from "./job-ending.ts";
 import { checkPurseChoice } from "./job-purse.ts";
-import { notifyUser, removeJobMessages } from "../reports/notifications.ts";
 import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
-import { ownerOfJob } from "../users.ts";
-import { noActivity } from "../../../domain/people/organisational-unit.ts";
-import { findPurseOutsideActivities, type NamedAccount } from "../../purse-choice.ts";
-import { rememberActivity } from "../../activities.ts";
 import { disputeNameOf, type Teaching, teachName } from "./senders.ts";
-import { appendStep } from "../../../domain/jobs/sender-steps.ts";
 
 export interface JobCommands {
   /** Stores an accepted job. Idempotent for the same job id. */

@@ -1,23 +1,23 @@
 // Charges the pages that a printer proves after their print was settled without a confirmed cancellation. They
 // are booked as a part of the job with its own row, so that their owner can ask for a refund of just these.
 
-import { rangesOf } from "../../../domain/jobs/document.ts";
-import { computeSettlement, type Settlement } from "../../../domain/jobs/final-charge.ts";
-import { reservationId } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/jobs/job.ts";
-import { latePagesIdOf, restIdOf } from "../../../domain/jobs/job-parts.ts";
-import { buildRestTicket } from "../../../domain/jobs/job-rest.ts";
-import { computeLateSettlement } from "../../../domain/jobs/late-pages.ts";
-import type { JobRow } from "../../../domain/money/ledger.ts";
-import { zero } from "../../../domain/money/money.ts";
-import { countSides } from "../../../domain/jobs/output-order.ts";
-import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
-import { countingOf } from "../../../domain/printers/printing.ts";
-import { payingAccount } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type Reservation, userOfReservation } from "../../../domain/jobs/reservation.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { reservationId } from "#domain/ids.ts";
+import { computeSettlement, type Settlement } from "#domain/jobs/charges/final-charge.ts";
+import { computeLateSettlement } from "#domain/jobs/charges/late-pages.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import { rangesOf } from "#domain/jobs/document.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { latePagesIdOf, restIdOf } from "#domain/jobs/job-parts.ts";
+import { buildRestTicket } from "#domain/jobs/job-rest.ts";
+import { countSides } from "#domain/jobs/options/output-order.ts";
+import { payingAccount } from "#domain/limits/purse.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { zero } from "#domain/money/money.ts";
+import { countingOf } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { endJob, findJobEndRow, hasJobEnded, toJobOfRow } from "./job-ending.ts";
 import { bookSettlement } from "./settle.ts";

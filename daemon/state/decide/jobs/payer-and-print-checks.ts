@@ -1,43 +1,52 @@
 // Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
 // reserving it run the same checks. If several checks would fail, the first one gives the refusal.
 
-import { mayOverrideBlackRule } from "../../../domain/limits/access-right.ts";
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
-import {
-  type DocumentFormat,
-  type PackedFacts,
-  type Ticket,
-  toPrintFormat,
-} from "../../../domain/jobs/document.ts";
-import type { OriginalPlan } from "../../../domain/jobs/driver-passthrough.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import { hasStrength, type Job } from "../../../domain/jobs/job.ts";
-import { toPrintSequence } from "../../../domain/limits/offered-pages.ts";
-import type { RuleOutcome } from "../../../domain/limits/print-rule.ts";
-import { computeRuleSavings } from "../../../domain/limits/rule-trial.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { type Quote, quoteDocument, type UserPrices } from "../../../domain/jobs/price.ts";
-import { optionFeatures } from "../../../domain/jobs/print-options.ts";
-import type { Feature } from "../../../domain/printers/printer-capabilities.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { type Quote, quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } from "#domain/jobs/document.ts";
+import type { OriginalPlan } from "#domain/jobs/driver-passthrough.ts";
+import { hasStrength, type Job } from "#domain/jobs/job.ts";
+import { optionFeatures } from "#domain/jobs/options/print-options.ts";
+import { mayOverrideBlackRule } from "#domain/limits/access-right.ts";
+import { toPrintSequence } from "#domain/limits/offered-pages.ts";
+import type { RuleOutcome } from "#domain/limits/print-rule.ts";
+import { computeRuleSavings } from "#domain/limits/rule-trial.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { refuseIfBlocked } from "#domain/people/patron.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import type { Feature } from "#domain/printers/printer-capabilities.ts";
 import {
   displayName,
   isPaused,
   type Printer,
   type Queue,
   queueAtPrinter,
-} from "../../../domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { hasLevel, questionsFrom } from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { applyRulePriceFactor, type PricedPages, pricePages, pricesAtMachine } from "../../pricing.ts";
-import { checkNamedAccount, chargesNothing } from "../../purse-choice.ts";
-import { readRightsOf } from "../../rights.ts";
-import { readRuleBook } from "../../rule-books.ts";
-import type { TimedReader } from "../../transaction-view.ts";
+} from "#domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, questionsFrom } from "#state/feature-levels.ts";
+import { readRightsOf } from "#state/limits/rights.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { chargesNothing, checkNamedAccount } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import {
+  applyRulePriceFactor,
+  type PricedPages,
+  pricePages,
+  pricesAtMachine,
+} from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { TimedReader } from "#state/storage/transaction-view.ts";
+import {
+  applyRules,
+  checkOrderedPrint,
+  checkPrintAllowed,
+  checkTrackedPrint,
+  type PrintCheck,
+  toRuledQuote,
+} from "../limits/rights-and-print-rules.ts";
 import { mayReleaseAsUser } from "./delegations.ts";
 import {
   createPrintPlanner,
@@ -47,17 +56,8 @@ import {
 } from "./driver-passthrough.ts";
 import { continuesSheets, offerToBeginAgain, planWithBatches } from "./job-rests.ts";
 import { validateTicket } from "./jobs.ts";
-import {
-  applyRules,
-  checkOrderedPrint,
-  checkPrintAllowed,
-  checkTrackedPrint,
-  type PrintCheck,
-  toRuledQuote,
-} from "../limits/rights-and-print-rules.ts";
-import { planStampedWay } from "./watermarks.ts";
 import { toSizeFields } from "./size-agreement.ts";
-import { refuseIfBlocked } from "../../../domain/people/patron.ts";
+import { planStampedWay } from "./watermarks.ts";
 
 export interface PricedJob extends PricedPages {
   /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */

@@ -1,7 +1,6 @@
 // Sets and removes price profiles.
-import { defined } from "../../../domain/defined.ts";
-import { isName, type PriceName, type PrinterName } from "../../../domain/ids.ts";
-import { zero } from "../../../domain/money/money.ts";
+import { defined } from "#domain/defined.ts";
+import { isName, type PriceName, type PrinterName } from "#domain/ids.ts";
 import {
   type PriceChange,
   type PriceProfile,
@@ -9,13 +8,14 @@ import {
   pricesAt,
   rebaseScheduledPrices,
   toTariffField,
-} from "../../../domain/jobs/price.ts";
-import { plainPaper } from "../../../domain/jobs/print-options.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, largeFormatPricesFrom, printOptionsFrom, tariffsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/jobs/charges/price.ts";
+import { plainPaper } from "#domain/jobs/options/print-options.ts";
+import { zero } from "#domain/money/money.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, largeFormatPricesFrom, printOptionsFrom, tariffsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { auditChange, versionConflict } from "../printers/setup-changes.ts";

@@ -1,14 +1,14 @@
 // Validates print options in a job's ticket and in a queue's defaults.
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import { areCompatible, bindsSheets, finishesOf } from "../../../domain/jobs/finishings.ts";
-import { checkOptionValues, hasExactOptions } from "../../../domain/jobs/option-choices.ts";
-import { defaultCapabilities } from "../../../domain/printers/printer-capabilities.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, printOptionsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { areCompatible, bindsSheets, finishesOf } from "#domain/jobs/options/finishings.ts";
+import { checkOptionValues, hasExactOptions } from "#domain/jobs/options/option-choices.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { defaultTicket } from "#domain/printers/queue-defaults.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, printOptionsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
 
 /** Refuses options that contradict each other. */
 export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {

@@ -1,12 +1,11 @@
 // Moves print-room orders from state to state, and charges each part of one that came out.
 
-import { assert } from "../../../domain/bug.ts";
-import { defined } from "../../../domain/defined.ts";
-import { orderChargeCommandId } from "../../../domain/ids.ts";
-import type { Settlement } from "../../../domain/jobs/final-charge.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Funding, QuotaHold, Reservation } from "../../../domain/jobs/reservation.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
+import { assert } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
+import { orderChargeCommandId } from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Funding, QuotaHold, Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import {
   amountDueFor,
   dueFor,
@@ -14,22 +13,23 @@ import {
   isOpenOrder,
   type OrderPart,
   type OrderState,
-  partOfOrder,
   type PrintRoomOrder,
+  partOfOrder,
   restOfOrder,
-} from "../../../domain/jobs/print-room-order.ts";
-import type { PrintUse } from "../../../domain/limits/quota.ts";
-import type { Attribution, CountedUse } from "../../../domain/limits/quota-usage.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { toPaidByFacts } from "../../budgets.ts";
-import { hasLevel, orderPartsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { activityOfChoice } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/jobs/print-room-order.ts";
+import type { PrintUse } from "#domain/limits/quota.ts";
+import type { Attribution, CountedUse } from "#domain/limits/quota-usage.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { hasLevel, orderPartsFrom } from "#state/feature-levels.ts";
+import { toPaidByFacts } from "#state/money/budgets.ts";
+import { activityOfChoice } from "#state/money/purse-choice.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { buildAttribution, countUnreservedQuotaUse } from "../limits/quota-counts.ts";
 import { bookCharge, type ChargeOptions, type PaidPages } from "../money/charge.ts";
 import { freeHolds } from "../money/holds.ts";
 import { notifyUserAlways } from "../reports/notifications.ts";
-import { buildAttribution, countUnreservedQuotaUse } from "../limits/quota-counts.ts";
 
 /** The other states result from the owner's own actions. */
 const notifiedStates: ReadonlySet<OrderState> = new Set<OrderState>(["quoted", "printed", "refused"]);

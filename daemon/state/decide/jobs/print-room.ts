@@ -1,10 +1,9 @@
 // Decides print-room orders. The accepted quote is reserved, and charged as the order is printed.
-import { defined } from "../../../domain/defined.ts";
-import { type JobId, type OrderId, unreservedChargeId, type UserId } from "../../../domain/ids.ts";
-import { restIdOf } from "../../../domain/jobs/job-parts.ts";
-import { isHeld, type Job } from "../../../domain/jobs/job.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { quoteDocument } from "../../../domain/jobs/price.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
+import { quoteDocument } from "#domain/jobs/charges/price.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
 import {
   isOpenOrder,
   maxPrintRoomOptions,
@@ -13,38 +12,32 @@ import {
   type PrintRoom,
   type PrintRoomOrder,
   restOfOrder,
-} from "../../../domain/jobs/print-room-order.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import {
-  badInput,
-  isRefusal,
-  notFound,
-  type Refusal,
-  type RefusalCode,
-  refuse,
-} from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { toOfferedField } from "../../../domain/limits/quota-usage.ts";
-import { evenPrices, priceOrder } from "../../order-pricing.ts";
-import { findPricesOfQueue } from "../../pricing.ts";
-import type { AfterRecall } from "../limits/offered-pages.ts";
-import { keys } from "../../keys.ts";
-import { checkActivityChosen } from "../../purse-choice.ts";
-import { keepsQuotaUsage } from "../../quota-usage.ts";
-import { readRuleBook } from "../../rule-books.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { holdPages } from "../money/holds.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#domain/jobs/print-room-order.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { toOfferedField } from "#domain/limits/quota-usage.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { keepsQuotaUsage } from "#state/limits/quota-usage.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { checkActivityChosen } from "#state/money/purse-choice.ts";
+import { evenPrices, priceOrder } from "#state/prices/order-pricing.ts";
+import { findPricesOfQueue } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import type { AfterRecall } from "../limits/offered-pages.ts";
+import { checkApproved } from "../limits/print-approvals.ts";
+import { checkOrderNotForbidden } from "../limits/rights.ts";
+import { holdPages } from "../money/holds.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { loginOf } from "../users.ts";
 import { appendJobRow, endJob, findJobEndRow, toJobOfRow } from "./job-ending.ts";
 import { toHeldJob, validateTicket } from "./jobs.ts";
 import { priceRelease } from "./payer-and-print-checks.ts";
-import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { cancelOrder, chargeRestOfOrder, putOrder } from "./print-room-holds.ts";
-import { checkApproved } from "../limits/print-approvals.ts";
-import { checkOrderNotForbidden } from "../limits/rights.ts";
-import { loginOf } from "../users.ts";
 
 export interface PrintRoomCommands {
   "set-print-room": { input: { room: Omit<PrintRoom, "version"> } & SeenVersion; answer: PrintRoom };

@@ -1,7 +1,6 @@
 // Writes ledger rows for print attempts that were refused or stopped before any paper came out. They are kept
 // as long as the job history.
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { Settlement } from "../../../domain/jobs/final-charge.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import {
   type CommandId,
   type JobId,
@@ -9,14 +8,15 @@ import {
   type QueueName,
   rowId,
   type UserId,
-} from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { attemptRowsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { attemptRowsFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /** Repeats within this time, by an impatient user or a retrying client, write only one row. */
 const duplicateWindowMs = 10 * 60_000;

@@ -1,16 +1,17 @@
 // Decides a release: its price, and whether quotas and purse have room for it. The command `reserve` runs this on
-// the state. `daemon/state/release-explanation.ts` runs it on a scratch copy, so the two cannot differ.
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import { findMissingJobField } from "../../../domain/jobs/job-field.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type HeldPages, holdPages, type HoldRequest } from "../money/holds.ts";
-import { type PricedJob, priceRelease, type RuledPrint } from "./payer-and-print-checks.ts";
+// the state. `daemon/state/release/release-explanation.ts` runs it on a scratch copy, so the two cannot differ.
+
+import type { PrinterName } from "#domain/ids.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { findMissingJobField } from "#domain/jobs/job-field.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { checkApproved } from "../limits/print-approvals.ts";
+import { type HeldPages, type HoldRequest, holdPages } from "../money/holds.ts";
+import { type PricedJob, priceRelease, type RuledPrint } from "./payer-and-print-checks.ts";
 
 export interface ReleaseRequest extends HoldRequest {
   readonly job: Job;

@@ -1,7 +1,6 @@
 // Reserves the price of a release before printing starts. Settlement is in `daemon/state/decide/jobs/settle.ts`.
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type BoxId,
   type JobId,
@@ -9,26 +8,28 @@ import {
   type OrderId,
   type PrinterName,
   reservationId,
-} from "../../../domain/ids.ts";
-import { isHeld, isPendingDeletion, type Job } from "../../../domain/jobs/job.ts";
-import type { Attribution } from "../../../domain/limits/quota-usage.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { Quote } from "../../../domain/jobs/price.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../../../domain/jobs/reservation.ts";
-import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "../../../domain/limits/rule-effect.ts";
-import { type Saving, savingOf } from "../../../domain/reports/saving.ts";
-import { keys } from "../../keys.ts";
-import { chargesNothing } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import type { Attribution } from "#domain/limits/quota-usage.ts";
+import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { type Saving, savingOf } from "#domain/reports/saving.ts";
+import { chargesNothing } from "#state/money/purse-choice.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { epochOf } from "../boxes/allowances.ts";
-import { type CommandOf, type CommandTable, done, type Done } from "../command-table.ts";
+import { type CommandOf, type CommandTable, type Done, done } from "../command-table.ts";
+import type { AfterRecall } from "../limits/offered-pages.ts";
 import { checkLockedPrintKept } from "./driver-passthrough.ts";
 import { findJobEndRow } from "./job-ending.ts";
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
 import { toResumableField } from "./job-rests.ts";
-import type { AfterRecall } from "../limits/offered-pages.ts";
 import { mayRelease, type PricedJob, priceAtOtherPrinter } from "./payer-and-print-checks.ts";
 import { appendRefusal } from "./refused-print-rows.ts";
 import { decideRelease, findOpenQuestion } from "./release-decision.ts";

@@ -1,26 +1,26 @@
 // Decides the scan settings: the scanners and where their scans go.
-import { isName, type UserId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isName, type UserId } from "#domain/ids.ts";
 import {
   isHomePath,
   isScanPath,
   maxScanners,
   type ScanFolder,
   type Scanning,
-} from "../../../domain/jobs/scan.ts";
+} from "#domain/jobs/scans/scan.ts";
 import {
   type CloudFolder,
   defaultScanPreferences,
   isCloudServerAllowed,
   type ScanChoices,
-} from "../../../domain/jobs/scan-preferences.ts";
-import { hasLevel, searchableScansFrom, widerDirectoriesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/jobs/scans/scan-preferences.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, searchableScansFrom, widerDirectoriesFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
 
 export interface ScanCommands {

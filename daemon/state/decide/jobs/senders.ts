@@ -1,15 +1,15 @@
 // Decides what the box remembers about senders, and takes jobs from people who did not send them.
-import { parseAddressRange } from "../../../domain/access/address-range.ts";
-import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
-import type { JobId, UserId } from "../../../domain/ids.ts";
-import { type Job, mayDisown, type Sender, waitingReasons } from "../../../domain/jobs/job.ts";
-import { appendStep } from "../../../domain/jobs/sender-steps.ts";
-import { foldSentName, maxTaughtNames, type TaughtName } from "../../../domain/jobs/taught-name.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { disowningFrom, hasLevel, senderStepsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import { parseAddressRange } from "#domain/access/address-range.ts";
+import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { type Job, mayDisown, type Sender, waitingReasons } from "#domain/jobs/job.ts";
+import { appendStep } from "#domain/jobs/sender-steps.ts";
+import { foldSentName, maxTaughtNames, type TaughtName } from "#domain/jobs/taught-name.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { disowningFrom, hasLevel, senderStepsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { removeJobMessages } from "../reports/notifications.ts";
 

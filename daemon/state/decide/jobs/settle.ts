@@ -2,27 +2,27 @@
 // reservation if nothing printed. Each finished attempt leaves a marker in the store (its resolution key),
 // which blocks a late request for that attempt. The markers are deleted with the job.
 
-import { hasBlankBacks } from "../../../domain/jobs/blank-backs.ts";
-import { defined } from "../../../domain/defined.ts";
-import { sidesOf } from "../../../domain/jobs/document.ts";
-import { computeSettlement, isLockedPrint, type Settlement } from "../../../domain/jobs/final-charge.ts";
-import type { JobId, PrinterName, ReservationId } from "../../../domain/ids.ts";
-import { type RestView, toRestView } from "../../../domain/jobs/job-rest.ts";
-import { hasStrength, type Job, waitingReasons } from "../../../domain/jobs/job.ts";
-import type { JobRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
-import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
-import { countingOf } from "../../../domain/printers/printing.ts";
-import { quotaUseOf } from "../../../domain/limits/quota-usage.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type Reservation, type Resolution, userOfReservation } from "../../../domain/jobs/reservation.ts";
-import { savingsOfPart } from "../../../domain/reports/saving.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { freePaperFrom, hasLevel, saltedRowsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { Stamp, View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done } from "../command-table.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
+import { computeSettlement, isLockedPrint, type Settlement } from "#domain/jobs/charges/final-charge.ts";
+import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { type Reservation, type Resolution, userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import { sidesOf } from "#domain/jobs/document.ts";
+import { hasStrength, type Job, waitingReasons } from "#domain/jobs/job.ts";
+import { type RestView, toRestView } from "#domain/jobs/job-rest.ts";
+import { hasBlankBacks } from "#domain/jobs/options/blank-backs.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import { quotaUseOf } from "#domain/limits/quota-usage.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { countingOf } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { savingsOfPart } from "#domain/reports/saving.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { freePaperFrom, hasLevel, saltedRowsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { Stamp, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done } from "../command-table.ts";
 import { bookCharge, type PaidPages } from "../money/charge.ts";
 import { freeHolds } from "../money/holds.ts";
 import { notifyRefusal } from "../reports/notifications.ts";

@@ -1,15 +1,16 @@
 // Keeps a job from printing at another size until somebody has seen that change.
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { Quote, UserPrices } from "../../../domain/jobs/price.ts";
-import { describeResizing } from "../../../domain/jobs/resizing.ts";
-import { encodeSizeChanges } from "../../../domain/jobs/size-change.ts";
-import { sizeChangesOfEffect } from "../../../domain/limits/rule-effect.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { Printer } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { fittedSlidesFrom, hasLevel, sizeChangesFrom } from "../../feature-levels.ts";
-import type { KeyReader } from "../../transaction-view.ts";
+
+import type { Quote, UserPrices } from "#domain/jobs/charges/price.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { describeResizing } from "#domain/jobs/paper/resizing.ts";
+import { encodeSizeChanges } from "#domain/jobs/paper/size-change.ts";
+import { sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { fittedSlidesFrom, hasLevel, sizeChangesFrom } from "#state/feature-levels.ts";
+import type { KeyReader } from "#state/storage/transaction-view.ts";
 import type { PrintWay, WayRequest } from "./driver-passthrough.ts";
 
 interface PrintAtPrinter {

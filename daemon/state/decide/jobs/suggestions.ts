@@ -1,14 +1,14 @@
 // Finds the cheaper printer that a rule suggests for a job of a queue that prints without a card.
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Suggestion } from "../../../domain/jobs/price.ts";
-import { money } from "../../../domain/money/money.ts";
-import { displayName } from "../../../domain/printers/printing.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
-import { hasLevel, questionsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { TimedReader } from "../../transaction-view.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Suggestion } from "#domain/jobs/charges/price.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { hasLevel, questionsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { TimedReader } from "#state/storage/transaction-view.ts";
 import { type PricedJob, priceRelease } from "./payer-and-print-checks.ts";
 
 /** A printer is suggested only if the job's owner could print there at once, and would pay less. */

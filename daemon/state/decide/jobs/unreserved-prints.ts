@@ -1,26 +1,26 @@
 // Books a print whose reservation is gone, because its box was declared dead or its payer removed. The pages count
 // as any others do. The price goes to the suspense account, since the payer's money was freed meanwhile.
-import { defined } from "../../../domain/defined.ts";
-import { nobody, type ReservationId, revenueAccount, rowId } from "../../../domain/ids.ts";
-import type { Settlement } from "../../../domain/jobs/final-charge.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { PrintOwner } from "../../../domain/jobs/reservation.ts";
-import type { PrintRoomOrder } from "../../../domain/jobs/print-room-order.ts";
-import { budgetOwnerOfAccount, toBudgetName } from "../../../domain/limits/purse.ts";
-import { type Attribution, quotaUseOf, toOfferedField } from "../../../domain/limits/quota-usage.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { money, zero } from "../../../domain/money/money.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { defined } from "#domain/defined.ts";
+import { nobody, type ReservationId, revenueAccount, rowId } from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { PrintOwner } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { budgetOwnerOfAccount, toBudgetName } from "#domain/limits/purse.ts";
+import { type Attribution, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { findPricesOfQueue } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { countUnreservedQuotaUse } from "../limits/quota-counts.ts";
 import { type PaidPages, settlementActionId } from "../money/charge.ts";
-import { bookToSuspense } from "../money/suspense.ts";
-import { endJob, unitsOfJob } from "./job-ending.ts";
-import { loginOf } from "../users.ts";
-import { chargePrintedOrder, findPrintedOrder } from "./print-room-holds.ts";
-import { findPricesOfQueue } from "../../pricing.ts";
 import { findRow } from "../money/rows.ts";
+import { bookToSuspense } from "../money/suspense.ts";
+import { loginOf } from "../users.ts";
+import { endJob, unitsOfJob } from "./job-ending.ts";
+import { chargePrintedOrder, findPrintedOrder } from "./print-room-holds.ts";
 
 interface UnreservedPrint extends PrintOwner {
   readonly id: ReservationId;

@@ -1,13 +1,14 @@
 // Decides how a job prints when a rule stamps it. Unlike other rules, this one is never skipped: a job that
 // cannot be stamped at its usual price is refused, on every kind of queue.
-import { passThroughFormats, type Ticket, toPrintFormat } from "../../../domain/jobs/document.ts";
-import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { quoteDocument, type UserPrices } from "../../../domain/jobs/price.ts";
-import type { RuleOutcome } from "../../../domain/limits/print-rule.ts";
-import type { Printer } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { planStampedPrint } from "../../../domain/jobs/watermark-plan.ts";
+
+import { quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
+import { passThroughFormats, type Ticket, toPrintFormat } from "#domain/jobs/document.ts";
+import { planStampedPrint } from "#domain/jobs/watermark-plan.ts";
+import type { RuleOutcome } from "#domain/limits/print-rule.ts";
+import type { Money } from "#domain/money/money.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { type PrintWay, planConvertedWay, type WayRequest } from "./driver-passthrough.ts";
 
 interface RuledAtPrinter {

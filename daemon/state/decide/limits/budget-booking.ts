@@ -1,13 +1,14 @@
 // Writes to budgets and their accounts: terms, allocations, refills, and the warning when a charge leaves little.
-import { withOwedAmount } from "../../../domain/money/account.ts";
-import { type Budget, type BudgetAccount, warningLevelOf } from "../../../domain/limits/budget.ts";
-import { dateAt, noonOf } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type AccountId, nobody } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { money } from "../../../domain/money/money.ts";
-import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
-import { toBudgetName, type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
+
+import { dateAt, noonOf } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type AccountId, nobody } from "#domain/ids.ts";
+import { type Budget, type BudgetAccount, warningLevelOf } from "#domain/limits/budget.ts";
+import { type BudgetOwner, budgetAccount, toBudgetName } from "#domain/limits/purse.ts";
+import { withOwedAmount } from "#domain/money/account.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { contraAccountOf, movements } from "#domain/money/movement.ts";
 import {
   budgetOf,
   listRefillsDue,
@@ -15,10 +16,10 @@ import {
   titleOfBudget,
   toNewBudget,
   unitOfBudget,
-} from "../../budgets.ts";
-import { keys } from "../../keys.ts";
-import { inPlaceTime } from "../../place-time.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#state/money/budgets.ts";
+import { inPlaceTime } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { contraLeg, customerLeg } from "../money/legs.ts";
 import { notifyBudgetHead } from "../reports/notifications.ts";
 

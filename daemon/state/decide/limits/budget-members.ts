@@ -1,25 +1,31 @@
 // Decides the command with which a budget's head, or an administrator, adds and removes its members. Nobody
 // changes department by it. The members of an activity's budget are those of the activity.
-import { isWithinReach, reachOf } from "../../../domain/access/role-permissions.ts";
-import type { BudgetMembership, ListedBudget } from "../../../domain/limits/budget.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
-import { type BudgetOwner, isSameBudget } from "../../../domain/limits/purse.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasActivityChoice, withOptionalActivity } from "../../../domain/people/organisational-unit.ts";
-import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { belongsToUnit, budgetOf, findListedBudget, titleOfBudget, unitOfBudget } from "../../budgets.ts";
-import { hasLevel, optionalActivitiesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { findPresetPurse, isBudgetMember, listOwnPurses } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import { isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import type { BudgetMembership, ListedBudget } from "#domain/limits/budget.ts";
+import { type BudgetOwner, isSameBudget } from "#domain/limits/purse.ts";
+import { hasActivityChoice, withOptionalActivity } from "#domain/people/organisational-unit.ts";
+import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { actsAsHead } from "#state/access/trusted-credentials.ts";
+import { hasLevel, optionalActivitiesFrom } from "#state/feature-levels.ts";
+import {
+  belongsToUnit,
+  budgetOf,
+  findListedBudget,
+  titleOfBudget,
+  unitOfBudget,
+} from "#state/money/budgets.ts";
+import { findPresetPurse, isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { nextVersion } from "../optimistic-locking.ts";
 import { alwaysStoredFields } from "../people/people.ts";
-import { actsAsHead } from "../../trusted-credentials.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface BudgetMemberCommands {
   /** Lets `member` charge a budget, or no longer. `user` is its head, unless an administrator acts. */

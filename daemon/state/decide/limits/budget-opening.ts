@@ -1,21 +1,22 @@
 // Decides the commands that open several budgets at once, or one together with its first balance: that of an
 // imported shared account, or what is left of a quota of money.
-import type { Budget, Refill } from "../../../domain/limits/budget.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
-import { type Quota, spanAt } from "../../../domain/limits/quota.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { budgetOf, storedBudgetAccount } from "../../budgets.ts";
-import { findConvertibleQuota } from "../../convertible-quota.ts";
-import { keys } from "../../keys.ts";
-import { inPlaceTime } from "../../place-time.ts";
-import { quotaOf } from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
-import { allocateBudget, type BudgetChange, setBudget } from "./budgets.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Budget, Refill } from "#domain/limits/budget.ts";
+import { type BudgetOwner, budgetAccount } from "#domain/limits/purse.ts";
+import { type Quota, spanAt } from "#domain/limits/quota.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
+import { quotaOf } from "#state/limits/remaining-quota.ts";
+import { budgetOf, storedBudgetAccount } from "#state/money/budgets.ts";
+import { inPlaceTime } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { setUnit } from "../people/units.ts";
+import { allocateBudget, type BudgetChange, setBudget } from "./budgets.ts";
 import { setQuota } from "./quotas.ts";
 
 interface NewBudget {

@@ -1,19 +1,20 @@
 // Books the refund of a charge that a budget paid. The money goes back to that budget, never to the person.
-import { postAmount } from "../../../domain/money/account.ts";
-import { revenueAccount, userAccount } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, zero } from "../../../domain/money/money.ts";
-import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import { storedBudgetAccount } from "../../budgets.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { bookDueRefill, reopenBudget } from "./budget-booking.ts";
+
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { revenueAccount, userAccount } from "#domain/ids.ts";
+import { type BudgetOwner, budgetAccount } from "#domain/limits/purse.ts";
+import { postAmount } from "#domain/money/account.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, zero } from "#domain/money/money.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { storedBudgetAccount } from "#state/money/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { countObserverTakings } from "../boxes/observers.ts";
 import { contraLeg, customerLeg } from "../money/legs.ts";
 import type { MovementRequest } from "../money/movement.ts";
-import { countObserverTakings } from "../boxes/observers.ts";
 import { loginOf } from "../users.ts";
+import { bookDueRefill, reopenBudget } from "./budget-booking.ts";
 
 /** Answers with the person's own balance, as every refund does. It has not changed. */
 export function refundToBudget(

@@ -1,23 +1,33 @@
 // Decides the commands of budgets: their terms, allocations, refills and removal.
-import { availableCredit, spendableCredit } from "../../../domain/money/account.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type Budget,
   type BudgetAccount,
   postAllocation,
   type Refill,
   type Share,
-} from "../../../domain/limits/budget.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
-import { type BudgetOwner, budgetAccount, namesBudget } from "../../../domain/limits/purse.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "../../budgets.ts";
-import { budgetGroupsFrom, budgetSharesFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import { readTable } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/limits/budget.ts";
+import { type BudgetOwner, budgetAccount, namesBudget } from "#domain/limits/purse.ts";
+import { availableCredit, spendableCredit } from "#domain/money/account.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { budgetGroupsFrom, budgetSharesFrom, hasLevel } from "#state/feature-levels.ts";
+import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "#state/money/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import { readTable } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import {
+  type CommandHeader,
+  type CommandOf,
+  type CommandTable,
+  type Done,
+  done,
+  usualRules,
+} from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import {
   bookAllocation,
@@ -26,15 +36,6 @@ import {
   reopenBudget,
   saveBudget,
 } from "./budget-booking.ts";
-import {
-  type CommandHeader,
-  type CommandOf,
-  type CommandTable,
-  done,
-  type Done,
-  usualRules,
-} from "../command-table.ts";
-import { isStale, nextVersion } from "../optimistic-locking.ts";
 
 /** Terms that are left out stay as they are. `false`, `""` and `null` remove one. */
 export interface BudgetChange {

@@ -1,10 +1,9 @@
 // Counts a moved charge in quotas as if its new payer had paid from the start. Quotas that cap keep counting the
 // job; offered pages, the quota of an activity and the share of a budget follow the payer.
-import { dateAt } from "../../../domain/calendar.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { type ChargedSides, toChargedSequence } from "../../../domain/money/moved-charge.ts";
-import type { OfferedSides } from "../../../domain/limits/offered-pages.ts";
-import { quotaDayAt, spanAt } from "../../../domain/limits/quota.ts";
+import { dateAt } from "#domain/calendar.ts";
+import type { OfferedSides } from "#domain/limits/offered-pages.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { quotaDayAt, spanAt } from "#domain/limits/quota.ts";
 import {
   type CountedQuota,
   type CountedUse,
@@ -12,12 +11,13 @@ import {
   mapUse,
   noUse,
   type QuotaUse,
-} from "../../../domain/limits/quota-usage.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { listOfferCounters, planOffer } from "../../offering-quotas.ts";
-import { shareLimitOf, zoneOfOwner } from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/limits/quota-usage.ts";
+import { type ChargedSides, toChargedSequence } from "#domain/money/moved-charge.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { listOfferCounters, planOffer } from "#state/limits/offering-quotas.ts";
+import { shareLimitOf, zoneOfOwner } from "#state/limits/remaining-quota.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type AfterRecall, secureOffer } from "./offered-pages.ts";
 import { buildAttribution, countUnreservedQuotaUse, isSameOwner } from "./quota-counts.ts";
 

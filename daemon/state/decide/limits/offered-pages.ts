@@ -2,13 +2,13 @@
 // to) another box, so that it can print while cut off. That box is asked to give them back before the person is
 // charged or refused. If it cannot be reached, the person is charged only after agreeing to pay.
 
-import type { AccountId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { applyOffer, type OfferPlan, type PlannedSides, planOffer } from "../../offering-quotas.ts";
-import type { PricedPages } from "../../pricing.ts";
+import type { AccountId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { applyOffer, type OfferPlan, type PlannedSides, planOffer } from "#state/limits/offering-quotas.ts";
+import type { PricedPages } from "#state/prices/pricing.ts";
+import type { KeyReader, TimedReader } from "#state/storage/transaction-view.ts";
 import { refuseQuota } from "./quotas.ts";
-import type { KeyReader, TimedReader } from "../../transaction-view.ts";
 
 export interface AfterRecall {
   /** Set by the box once it has asked the other boxes to give back the offered pages lent to them. */

@@ -1,23 +1,23 @@
 // Decides the command that sets who pays for a group or a person.
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
 import {
   budgetOwnerOf,
   type OwnedPayerSetting,
   type PayerOwner,
   type PayerSetting,
   toBudgetName,
-} from "../../../domain/limits/purse.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { budgetOf, isPayerRemoved } from "../../budgets.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import { readTable, setTableEntry } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#domain/limits/purse.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { budgetOf, isPayerRemoved } from "#state/money/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import { readTable, setTableEntry } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface PayerCommands {
   /** Sets who pays for a user, or for each person of a group. Without `setting`, removes what was set. */

@@ -1,11 +1,11 @@
 // Decides requests for the approval of a print and their answers, and refuses a release that still lacks a yes.
-import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { JobId, OrderId, PrinterName, UserId } from "../../../domain/ids.ts";
-import { isHeld, isPendingDeletion, type Job } from "../../../domain/jobs/job.ts";
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, OrderId, PrinterName, UserId } from "#domain/ids.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import {
   type ApprovalTerms,
   type Approver,
@@ -13,17 +13,22 @@ import {
   isSameApprover,
   isSameTicket,
   type PrintApproval,
-} from "../../../domain/limits/print-approval.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import { listApprovers, maxNotifiedApprovers, mayApprove, nameApprover } from "../../print-approvers.ts";
-import type { TimedReader, View } from "../../transaction-view.ts";
+} from "#domain/limits/print-approval.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import {
+  listApprovers,
+  maxNotifiedApprovers,
+  mayApprove,
+  nameApprover,
+} from "#state/limits/print-approvers.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { TimedReader, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
+import { mayRelease, type PricedJob, priceRelease } from "../jobs/payer-and-print-checks.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { enqueueNotification } from "../reports/mail-queue.ts";
 import { notifyAndMail, removeApprovalMessages } from "../reports/notifications.ts";
-import { mayRelease, type PricedJob, priceRelease } from "../jobs/payer-and-print-checks.ts";
 
 export interface PrintApprovalCommands {
   /**

@@ -1,19 +1,19 @@
 // Counts jobs against the quotas of their user, department and activity, and subtracts refunds.
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { postAmount, unreserve } from "../../../domain/money/account.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { AccountId } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
+
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { AccountId } from "#domain/ids.ts";
+import type { QuotaHold } from "#domain/jobs/charges/reservation.ts";
+import type { Purse } from "#domain/limits/purse.ts";
 import {
   parseQuotaAccountId,
   type QuotaAccount,
-  quotaDayAt,
   type QuotaOwner,
   type QuotaUnit,
+  quotaDayAt,
   quotaUnits,
   spanAt,
-} from "../../../domain/limits/quota.ts";
+} from "#domain/limits/quota.ts";
 import {
   type Attribution,
   addUse,
@@ -23,21 +23,22 @@ import {
   lastDayBefore,
   measureOf,
   useCountedByOffers,
-} from "../../../domain/limits/quota-usage.ts";
-import type { QuotaHold } from "../../../domain/jobs/reservation.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { hasLevel, placeTimeFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { calendarOf } from "../../place-time.ts";
-import { quotaUsageOf, storedQuotaAccount } from "../../quota-usage.ts";
+} from "#domain/limits/quota-usage.ts";
+import { postAmount, unreserve } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { hasLevel, placeTimeFrom } from "#state/feature-levels.ts";
+import { quotaUsageOf, storedQuotaAccount } from "#state/limits/quota-usage.ts";
 import {
   type CountedLimit,
   limitsOfOwner,
   quotaAccountOf,
   quotaLimitsFor,
   zoneOfOwner,
-} from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#state/limits/remaining-quota.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 export const isSameOwner = (a: QuotaOwner, b: QuotaOwner): boolean =>
   keys.quotaUsage(a) === keys.quotaUsage(b);

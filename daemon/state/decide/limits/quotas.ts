@@ -1,29 +1,27 @@
 // Decides quotas: administrators set them, each release reserves from them, and they reset every period.
-import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { availableCredit, fundsOf } from "../../../domain/money/account.ts";
-import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
-import type { AccountId, UserId } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
+
+import type { AccountId, UserId } from "#domain/ids.ts";
+import type { QuotaHold } from "#domain/jobs/charges/reservation.ts";
+import { listPriceOf } from "#domain/limits/offered-pages.ts";
+import type { Purse } from "#domain/limits/purse.ts";
 import {
   immediateTerms,
   isEverybody,
   type Quota,
-  quotaDayAt,
   type QuotaOwner,
+  quotaDayAt,
   quotaUnits,
   usedOf,
-} from "../../../domain/limits/quota.ts";
-import { forgetUse, measureOf, noUse } from "../../../domain/limits/quota-usage.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { QuotaHold } from "../../../domain/jobs/reservation.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { everybodyQuotaFrom, hasLevel, offeredPagesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { calendarOf } from "../../place-time.ts";
-import type { PricedPages } from "../../pricing.ts";
-import { quotaUsageOf } from "../../quota-usage.ts";
+} from "#domain/limits/quota.ts";
+import { forgetUse, measureOf, noUse } from "#domain/limits/quota-usage.ts";
+import { availableCredit, fundsOf } from "#domain/money/account.ts";
+import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { everybodyQuotaFrom, hasLevel, offeredPagesFrom } from "#state/feature-levels.ts";
+import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import {
   type CountedLimit,
   countingAccountOf,
@@ -32,13 +30,16 @@ import {
   quotaLimitsFor,
   quotaOf,
   unspentOf,
-} from "../../remaining-quota.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import { setTableEntry } from "../../tables.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#state/limits/remaining-quota.ts";
+import { calendarOf } from "#state/place-time.ts";
+import type { PricedPages } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import { setTableEntry } from "#state/storage/tables.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 
 export interface QuotaCommands {

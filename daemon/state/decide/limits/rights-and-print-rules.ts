@@ -1,12 +1,13 @@
 // Stores the print rules, and applies them and the access rights to each release before it is priced.
 
-import { judgeRight, type PrinterFunction } from "../../../domain/limits/access-right.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { PackedFacts, Ticket } from "../../../domain/jobs/document.ts";
-import { isLabelledConfidential, type Job } from "../../../domain/jobs/job.ts";
-import { toLocalTime } from "../../../domain/limits/opening-hours.ts";
-import type { Quote, RuledQuote } from "../../../domain/jobs/price.ts";
+import { defined } from "#domain/defined.ts";
+import type { Quote, RuledQuote } from "#domain/jobs/charges/price.ts";
+import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
+import { isLabelledConfidential, type Job } from "#domain/jobs/job.ts";
+import { judgeRight, type PrinterFunction } from "#domain/limits/access-right.ts";
+import { toLocalTime } from "#domain/limits/opening-hours.ts";
 import {
+  maxRules,
   type Rule,
   type RuleBook,
   type RuledJob,
@@ -14,27 +15,26 @@ import {
   type RulePrinter,
   runRules,
   testsQuota,
-  maxRules,
-} from "../../../domain/limits/print-rule.ts";
-import type { Printer, Queue } from "../../../domain/printers/printing.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { hasLevel, widerRulesFrom } from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { isClosedTo, isPrinterOpen, zoneOfSite } from "../../place-time.ts";
-import { checkApproversExist } from "../../print-approvers.ts";
-import { activityOfChoice } from "../../purse-choice.ts";
-import { createQuotaLeftReader } from "../../remaining-quota.ts";
-import { readRightsOf } from "../../rights.ts";
-import { putRuleBook, readRuleBook } from "../../rule-books.ts";
-import { findRuleRefusal } from "../../rule-refusal.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { KeyReader, TimedReader, View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#domain/limits/print-rule.ts";
+import type { User } from "#domain/people/user.ts";
+import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, widerRulesFrom } from "#state/feature-levels.ts";
+import { checkApproversExist } from "#state/limits/print-approvers.ts";
+import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
+import { readRightsOf } from "#state/limits/rights.ts";
+import { putRuleBook, readRuleBook } from "#state/limits/rule-books.ts";
+import { findRuleRefusal } from "#state/limits/rule-refusal.ts";
+import { activityOfChoice } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { isClosedTo, isPrinterOpen, zoneOfSite } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { KeyReader, TimedReader, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { mayPrintColor } from "../../../domain/printers/printer-capabilities.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface RuleCommands {
   /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */

@@ -1,4 +1,6 @@
 // Decides changes of the access rights, and refuses print-room orders that a `never` forbids.
+
+import type { PrinterName } from "#domain/ids.ts";
 import {
   type GroupRights,
   judgeRight,
@@ -8,18 +10,17 @@ import {
   saysOnlyNever,
   type Tick,
   type Ticks,
-} from "../../../domain/limits/access-right.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { hasLevel, neverRightsFrom } from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { putRightsRow, readRightsOf, readRightsRow } from "../../rights.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#domain/limits/access-right.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, neverRightsFrom } from "#state/feature-levels.ts";
+import { putRightsRow, readRightsOf, readRightsRow } from "#state/limits/rights.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface RightCommands {
   /**

@@ -1,10 +1,11 @@
 // Writes correcting entries for faulty ledger rows. Each row is corrected only once, and no credit moves.
-import { type BookCorrection, maxCorrectionsAtOnce } from "../../../domain/money/book-mistakes.ts";
-import { receiptCorrectionCommandId, vatCorrectionCommandId } from "../../../domain/ids.ts";
-import { isMoneyRow, isPosted, type Row } from "../../../domain/money/ledger.ts";
-import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { toRowVatFields } from "../../../domain/money/vat.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { receiptCorrectionCommandId, vatCorrectionCommandId } from "#domain/ids.ts";
+import { type BookCorrection, maxCorrectionsAtOnce } from "#domain/money/book-mistakes.ts";
+import { isMoneyRow, isPosted, type Row } from "#domain/money/ledger.ts";
+import { toRowVatFields } from "#domain/money/vat.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { findRow, hasRow } from "./rows.ts";
 

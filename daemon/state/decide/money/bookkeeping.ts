@@ -4,12 +4,12 @@ import {
   type BookkeepingSettings,
   type SavedBookkeeping,
   toBookkeepingAct,
-} from "../../../domain/money/bookkeeping.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type AuditChange, type AuditValues, listChanges } from "../../../domain/reports/audit-changes.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/bookkeeping.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { type AuditChange, type AuditValues, listChanges } from "#domain/reports/audit-changes.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 

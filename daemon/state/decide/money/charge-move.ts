@@ -1,9 +1,7 @@
 // Moves a charge to another payer: a whole refund and a new charge, in one transaction. The new charge can be
 // refunded or moved in its turn.
-import { type Account, availableCredit, spendableCredit } from "../../../domain/money/account.ts";
-import { ownPartOf } from "../../../domain/money/charge-funding.ts";
-import { pricesAt } from "../../../domain/jobs/price.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type CopierName,
   jobOfCharge,
@@ -11,47 +9,50 @@ import {
   type ReservationId,
   refundCommandId,
   type UserId,
-} from "../../../domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, zero } from "../../../domain/money/money.ts";
-import {
-  listedLinesOf,
-  listPriceOfCharge,
-  listMovedCharges,
-  movedChargeId,
-  ownMoneyDue,
-  payerOfCharge,
-} from "../../../domain/money/moved-charge.ts";
-import { deductOffered, type OfferedSides } from "../../../domain/limits/offered-pages.ts";
+} from "#domain/ids.ts";
+import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { deductOffered, type OfferedSides } from "#domain/limits/offered-pages.ts";
 import {
   budgetOwnerOf,
   type Purse,
   payingAccount,
   toBudgetName,
   toPurseField,
-} from "../../../domain/limits/purse.ts";
-import { type CountedUse, noUse, toOfferedField } from "../../../domain/limits/quota-usage.ts";
+} from "#domain/limits/purse.ts";
+import { type CountedUse, noUse, toOfferedField } from "#domain/limits/quota-usage.ts";
+import { type Account, availableCredit, spendableCredit } from "#domain/money/account.ts";
+import { ownPartOf } from "#domain/money/charge-funding.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, zero } from "#domain/money/money.ts";
+import {
+  listedLinesOf,
+  listMovedCharges,
+  listPriceOfCharge,
+  movedChargeId,
+  ownMoneyDue,
+  payerOfCharge,
+} from "#domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   type Refundable,
   refundableOf,
   unitsOfCharge,
-} from "../../../domain/money/refund-amount.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { budgetOf, titleOfBudget } from "../../budgets.ts";
-import { keys } from "../../keys.ts";
-import { isBudgetMember } from "../../purse-choice.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/refund-amount.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
+import { isBudgetMember } from "#state/money/purse-choice.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
+import { defaultPrice } from "../jobs/price-profiles.ts";
 import { offerMovedPages, recountQuotas, withQuotaOfActivity, withShareOf } from "../limits/moved-quotas.ts";
 import type { AfterRecall } from "../limits/offered-pages.ts";
-import { defaultPrice } from "../jobs/price-profiles.ts";
+import { isSameMovement } from "../repeated-commands.ts";
 import { bookCharge } from "./charge.ts";
 import { checkShare, openPurse } from "./holds.ts";
 import { bookRefund, countedUseOf, findChargeRows } from "./refund.ts";
-import { isSameMovement } from "../repeated-commands.ts";
 import { findMoneyRow } from "./rows.ts";
 
 export interface ChargeMoveCommands {

@@ -1,7 +1,7 @@
 // Books what came out: frees its holds, counts it in quotas, and writes the charge with its VAT. Prints, copies,
 // scans, faxes, orders and moved charges all end here.
-import { assert } from "../../../domain/bug.ts";
-import { defined } from "../../../domain/defined.ts";
+import { assert } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
   type BoxId,
@@ -11,25 +11,25 @@ import {
   revenueAccount,
   suspenseAccount,
   unreservedChargeId,
-} from "../../../domain/ids.ts";
-import type { Bill } from "../../../domain/jobs/final-charge.ts";
-import type { Funding, Hold } from "../../../domain/jobs/reservation.ts";
-import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
-import { type CountedUse, toOfferedField } from "../../../domain/limits/quota-usage.ts";
+} from "#domain/ids.ts";
+import type { Bill } from "#domain/jobs/charges/final-charge.ts";
+import type { Funding, Hold } from "#domain/jobs/charges/reservation.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
+import { type CountedUse, toOfferedField } from "#domain/limits/quota-usage.ts";
 import {
   type Account,
   availableCredit,
   spendMoney,
   unreserve,
   withOwedAmount,
-} from "../../../domain/money/account.ts";
-import { listTakenFromGrants } from "../../../domain/money/grant.ts";
-import type { JobRow, MoneyRow, RowBase } from "../../../domain/money/ledger.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/account.ts";
+import { listTakenFromGrants } from "#domain/money/grant.ts";
+import type { JobRow, MoneyRow, RowBase } from "#domain/money/ledger.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { sumBy } from "#domain/sum.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { bookAllowanceUse } from "../boxes/allowances.ts";
 import { noteBudgetCharge } from "../limits/budget-booking.ts";
 import { quotasOfAccounts, recordQuotaUse, releaseQuotaHold } from "../limits/quota-counts.ts";

@@ -1,25 +1,26 @@
 // Books the entries that put an account right after an earlier release took too little from it. Each faulty row is
 // corrected once. What the account does not cover is owed.
-import type { CreditCorrection } from "../../../domain/money/book-mistakes.ts";
-import { ownPartOf } from "../../../domain/money/charge-funding.ts";
-import { defined } from "../../../domain/defined.ts";
-import { takeFromGrants } from "../../../domain/money/grant.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   creditCorrectionCommandId,
   type ReservationId,
   refundCommandId,
   rowId,
   userAccount,
-} from "../../../domain/ids.ts";
-import type { JobRow, MoneyRow, Row } from "../../../domain/money/ledger.ts";
-import { money, zero } from "../../../domain/money/money.ts";
-import { sparedOwnMoney } from "../../../domain/money/moved-charge.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/ids.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
+import type { CreditCorrection } from "#domain/money/book-mistakes.ts";
+import { ownPartOf } from "#domain/money/charge-funding.ts";
+import { takeFromGrants } from "#domain/money/grant.ts";
+import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { sparedOwnMoney } from "#domain/money/moved-charge.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
-import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
 import { reopenBudget } from "../limits/budget-booking.ts";
 import { bookCharge } from "./charge.ts";
 import { vatRateOfJob } from "./charge-move.ts";

@@ -1,13 +1,14 @@
 // Settles a debt by hand, because it was paid outside the tills or is written off.
-import { type Account, debtOf } from "../../../domain/money/account.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { type Account, debtOf } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
-import { moveCredit } from "./movement.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { moveCredit } from "./movement.ts";
 import { markWrittenOff } from "./taxed-credit.ts";
 import { taxPayment } from "./vat.ts";
 

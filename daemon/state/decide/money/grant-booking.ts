@@ -1,15 +1,16 @@
 // Brings an account's granted money up to date: adds due regular grants and removes expired ones.
-import type { Account } from "../../../domain/money/account.ts";
-import { listTakenFromGrants } from "../../../domain/money/grant.ts";
-import { userAccount } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
-import { isBudgetAccount } from "../../../domain/limits/purse.ts";
-import { listDueGrantSteps } from "../../../domain/money/regular-grant.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { entitlementOf } from "../../current-credit.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { userAccount } from "#domain/ids.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import type { Account } from "#domain/money/account.ts";
+import { listTakenFromGrants } from "#domain/money/grant.ts";
+import { money } from "#domain/money/money.ts";
+import { contraAccountOf, movements } from "#domain/money/movement.ts";
+import { listDueGrantSteps } from "#domain/money/regular-grant.ts";
+import type { User } from "#domain/people/user.ts";
+import { entitlementOf } from "#state/money/current-credit.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 
 /**

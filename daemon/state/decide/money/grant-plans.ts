@@ -1,13 +1,14 @@
 // Decides the groups' regular grant plans, and books the grants that are due.
-import type { GrantPlan, GrantPlans } from "../../../domain/money/grant-plan.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { keys } from "../../keys.ts";
-import { readTable, setTableEntry } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { type UserId, userAccount } from "#domain/ids.ts";
+import type { GrantPlan, GrantPlans } from "#domain/money/grant-plan.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { keys } from "#state/storage/keys.ts";
+import { readTable, setTableEntry } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { bookDueGrants } from "./grant-booking.ts";
 
 export interface GrantPlanCommands {

@@ -1,17 +1,17 @@
 // Holds the payments of a box that came back with a token, and books or dismisses them for an administrator.
 // A held payment is in the ledger and in its till's cash book at once, but on the suspense account.
-import { defined } from "../../../domain/defined.ts";
-import type { HeldPayment } from "../../../domain/money/held-payment.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { defined } from "#domain/defined.ts";
+import type { HeldPayment } from "#domain/money/held-payment.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { moveCredit, type MovementRequest } from "./movement.ts";
-import { markTaxedCredit, toPaidPart, vatOfPaidPart } from "./vat.ts";
 import { loginOf } from "../users.ts";
+import { type MovementRequest, moveCredit } from "./movement.ts";
+import { markTaxedCredit, toPaidPart, vatOfPaidPart } from "./vat.ts";
 
 export interface HeldPaymentCommands {
   /** Credits a held payment to the user who paid. `reason` appears on the user's statement. */

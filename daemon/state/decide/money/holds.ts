@@ -1,37 +1,37 @@
 // Sets priced pages aside in their quotas and their purse. Prints, copies, scans, faxes and orders all pass here,
 // and then through `charge.ts`.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { sumOfferedSlices } from "../../../domain/limits/offered-pages.ts";
-import { type Account, fundsOf, reserve, spendableCredit, unreserve } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import { userAccount } from "../../../domain/ids.ts";
-import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
+import { userAccount } from "#domain/ids.ts";
+import type { Hold, Reservation } from "#domain/jobs/charges/reservation.ts";
+import { sumOfferedSlices } from "#domain/limits/offered-pages.ts";
 import {
   type BudgetOwner,
   budgetOwnerOf,
-  payingAccount,
   type Purse,
+  payingAccount,
   toBudgetName,
-} from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Hold, Reservation } from "../../../domain/jobs/reservation.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { unitOfBudget } from "../../budgets.ts";
-import { copyRecallsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { listOfferCounters } from "../../offering-quotas.ts";
-import type { PricedPages } from "../../pricing.ts";
-import { findPresetPurse } from "../../purse-choice.ts";
-import { describeShare, listShareAccounts } from "../../remaining-quota.ts";
-import type { KeyReader, View } from "../../transaction-view.ts";
+} from "#domain/limits/purse.ts";
+import { type Account, fundsOf, reserve, spendableCredit, unreserve } from "#domain/money/account.ts";
+import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { copyRecallsFrom, hasLevel } from "#state/feature-levels.ts";
+import { listOfferCounters } from "#state/limits/offering-quotas.ts";
+import { describeShare, listShareAccounts } from "#state/limits/remaining-quota.ts";
+import { unitOfBudget } from "#state/money/budgets.ts";
+import { findPresetPurse } from "#state/money/purse-choice.ts";
+import { withSpendableHere } from "#state/money/usable-accounts.ts";
+import type { PricedPages } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import { drawOnPlan } from "../boxes/plan-draws.ts";
 import { bookDueRefill } from "../limits/budget-booking.ts";
 import { type AfterRecall, confirmOffer, listLentOffers } from "../limits/offered-pages.ts";
 import { buildAttribution } from "../limits/quota-counts.ts";
 import { holdQuotas } from "../limits/quotas.ts";
-import { bookDueGrants } from "../money/grant-booking.ts";
-import { drawOnPlan } from "../boxes/plan-draws.ts";
-import { withSpendableHere } from "../../usable-accounts.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 
 export interface HoldRequest extends AfterRecall {
   /** The price that the person was shown. */

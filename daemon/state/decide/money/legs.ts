@@ -1,11 +1,12 @@
 // Builds the parts of ledger rows: the legs (one for each account whose balance changes) and the fields that
 // describe the user.
-import type { Account } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { AccountId } from "../../../domain/ids.ts";
-import type { Leg, MoneyRow } from "../../../domain/money/ledger.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { User } from "../../../domain/people/user.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { AccountId } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { Leg, MoneyRow } from "#domain/money/ledger.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
 
 /** The leg on the account of a user or a budget. */
 export const customerLeg = (after: Account, amount: Money): Leg => ({

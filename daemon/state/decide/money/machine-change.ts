@@ -1,8 +1,8 @@
 // Lets an observer's payment devices give change without an operator. The box may be stolen, so it can give back
 // only what the same person has paid into the same till.
-import type { TillName, UserId } from "../../../domain/ids.ts";
-import type { Command } from "../../commands.ts";
-import type { View } from "../../transaction-view.ts";
+import type { TillName, UserId } from "#domain/ids.ts";
+import type { Command } from "#state/commands.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findOwnMachine } from "./returnable.ts";
 
 /** Says whether a command takes change, or gives back no more than was paid in: as coins, voucher or to a bank card. */

@@ -1,20 +1,20 @@
 // Closes a month for the finance office. Months are closed once each, in their order.
-import { dateAt } from "../../../domain/calendar.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
 import {
+  type ClosedBudget,
   closingIdPrefix,
   type MonthClosing,
   monthPattern,
   nextMonth,
-  type ClosedBudget,
   toBudgetListAct,
-} from "../../../domain/money/closed-month.ts";
-import { defined } from "../../../domain/defined.ts";
-import { toIncarnationTag } from "../../../domain/money/receipt-numbers.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/money/closed-month.ts";
+import { toIncarnationTag } from "#domain/money/receipt-numbers.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
 export interface MonthClosingCommands {
   /** The sender lists the budgets, because a decision cannot. Closing a month again changes nothing. */

@@ -1,5 +1,9 @@
 // Changes one user's credit and writes a ledger row with two legs: one for the user's account and one for the
 // balancing account. Each command id takes effect once. Used for payments, corrections, grants and refunds.
+
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { defined } from "#domain/defined.ts";
+import { type RowId, type UserId, userAccount } from "#domain/ids.ts";
 import {
   type Account,
   addMoney,
@@ -7,29 +11,26 @@ import {
   freeOwnBalance,
   ownBalance,
   takeMoney,
-} from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import { listSlices } from "../../../domain/money/copier-slice.ts";
-import type { Grant } from "../../../domain/money/grant.ts";
-import { type RowId, type UserId, userAccount } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
+} from "#domain/money/account.ts";
+import { listSlices } from "#domain/money/copier-slice.ts";
+import type { Grant } from "#domain/money/grant.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   contraAccountOf,
   type MovementChoice,
   maxMovementAmount,
   movements,
-} from "../../../domain/money/movement.ts";
-import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/movement.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { countObserverTakings } from "../boxes/observers.ts";
 import type { CommandHeader } from "../command-table.ts";
+import { clearLowCreditMessages } from "../reports/notifications.ts";
 import { bookDueGrants } from "./grant-booking.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
-import { clearLowCreditMessages } from "../reports/notifications.ts";
-import { countObserverTakings } from "../boxes/observers.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
 
 /**

@@ -1,14 +1,15 @@
 // Decides pay-outs of credit and transfers between users.
-import { ownMoney } from "../../../domain/money/account.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { moveCredit } from "./movement.ts";
+
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { ownMoney } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { moveCredit } from "./movement.ts";
 import { taxPayOut, transferTaxedCredit } from "./vat.ts";
 
 export interface PayOutCommands {

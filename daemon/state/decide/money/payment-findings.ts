@@ -1,25 +1,26 @@
 // Decides commands for payment findings: problems with online payments that an administrator must look at.
 // Each finding is recorded once and settled once, and the settlement is recorded in the ledger.
-import { completePayment, reversalRound } from "../../../domain/money/booked-payment.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
   paymentCreditCommandId,
   paymentTime,
   reversalCommandId,
   type UserId,
-} from "../../../domain/ids.ts";
-import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
-import type { Payment } from "../../../domain/money/payment.ts";
+} from "#domain/ids.ts";
+import { completePayment, reversalRound } from "#domain/money/booked-payment.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
 import {
   maxPaymentFindings,
   type NewPaymentFinding,
   type PaymentFinding,
-} from "../../../domain/money/payment-finding.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/money/payment-finding.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { creditPayment, dropFinding, reversePayment } from "./payments.ts";
 import { hasRow } from "./rows.ts";
 

@@ -1,7 +1,12 @@
 // Decides online payments: contracts with providers, and starting, crediting and reversing payments.
-import { type Account, freeOwnBalance, postAmount } from "../../../domain/money/account.ts";
-import { completePayment, reversalRound, withReversedTotal } from "../../../domain/money/booked-payment.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import {
+  maySendSecret,
+  refuseWithoutSecret,
+  type SecretDestination,
+  webDestination,
+} from "#domain/access/secret-destination.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type ContractName,
   type PaymentId,
@@ -10,34 +15,30 @@ import {
   rowId,
   type UserId,
   userAccount,
-} from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
-import type { Payment, PaymentContract, PaymentState } from "../../../domain/money/payment.ts";
-import { findingId, uncreditedKinds } from "../../../domain/money/payment-finding.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { hasLevel, reinstatementsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/ids.ts";
+import { type Account, freeOwnBalance, postAmount } from "#domain/money/account.ts";
+import { completePayment, reversalRound, withReversedTotal } from "#domain/money/booked-payment.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { contraAccountOf, movements } from "#domain/money/movement.ts";
+import type { Payment, PaymentContract, PaymentState } from "#domain/money/payment.ts";
+import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, reinstatementsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
-import { bookDueGrants } from "./grant-booking.ts";
-import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
-import { clearLowCreditMessages } from "../reports/notifications.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { clearLowCreditMessages } from "../reports/notifications.ts";
+import { bookDueGrants } from "./grant-booking.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { taxPayment, taxReversal } from "./vat.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
-import {
-  maySendSecret,
-  refuseWithoutSecret,
-  type SecretDestination,
-  webDestination,
-} from "../../../domain/access/secret-destination.ts";
 
 export interface PaymentCommands {
   /**

@@ -1,24 +1,18 @@
 // Decides users' refund requests. Approving one refunds the charge in the same transaction.
-import { defined } from "../../../domain/defined.ts";
-import {
-  type OrderId,
-  type ReservationId,
-  refundCommandId,
-  type UserId,
-  rowId,
-} from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { RefundRequest } from "../../../domain/money/refund-request.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { toPurseFacts } from "../../budgets.ts";
-import { hasLevel, pageRefundsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+import { defined } from "#domain/defined.ts";
+import { type OrderId, type ReservationId, refundCommandId, rowId, type UserId } from "#domain/ids.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, pageRefundsFrom } from "#state/feature-levels.ts";
+import { toPurseFacts } from "#state/money/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { isInLedger, storeIdempotencyRecord } from "../repeated-commands.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { notifyUserAlways } from "../reports/notifications.ts";
 import { type RefundCommands, refundCharge } from "./refund.ts";
-import { isInLedger, storeIdempotencyRecord } from "../repeated-commands.ts";
 import { findMoneyRow } from "./rows.ts";
 
 export interface RefundRequestCommands {

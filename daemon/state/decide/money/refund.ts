@@ -1,15 +1,8 @@
 // Decides refunds and approvals of past charges. A refund's ledger row refers to the original charge and
 // reverses that charge's VAT.
-import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
-import { dateAt } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import {
-  listRemainingGrants,
-  removeGrants,
-  splitRefundToGrants,
-  sumOfGrants,
-  withGrants,
-} from "../../../domain/money/grant.ts";
+import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
   chargeApprovalId,
@@ -22,12 +15,10 @@ import {
   refundCommandId,
   rowId,
   type UserId,
-} from "../../../domain/ids.ts";
-import { hasStrength } from "../../../domain/jobs/job.ts";
-import type { JobRow, MoneyRow, Row } from "../../../domain/money/ledger.ts";
-import { type Money, zero } from "../../../domain/money/money.ts";
-import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
-import { parseQuotaAccountId, type QuotaOwner, type QuotaUnit } from "../../../domain/limits/quota.ts";
+} from "#domain/ids.ts";
+import { hasStrength } from "#domain/jobs/job.ts";
+import { budgetOwnerOf } from "#domain/limits/purse.ts";
+import { parseQuotaAccountId, type QuotaOwner, type QuotaUnit } from "#domain/limits/quota.ts";
 import {
   type CountedQuota,
   type CountedUse,
@@ -35,7 +26,16 @@ import {
   noUse,
   quotaUseOf,
   toOfferedField,
-} from "../../../domain/limits/quota-usage.ts";
+} from "#domain/limits/quota-usage.ts";
+import {
+  listRemainingGrants,
+  removeGrants,
+  splitRefundToGrants,
+  sumOfGrants,
+  withGrants,
+} from "#domain/money/grant.ts";
+import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import { type Money, zero } from "#domain/money/money.ts";
 import {
   type ChargeRows,
   chargeIdOf,
@@ -47,21 +47,21 @@ import {
   refundedPages,
   refundedUse,
   unitsOfCharge,
-} from "../../../domain/money/refund-amount.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { mayPrintFor } from "../../activities.ts";
-import { hasLevel, pageRefundsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { quotaUsageOf } from "../../quota-usage.ts";
-import { zoneOfOwner } from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
-import { refundToBudget } from "../limits/budget-refunds.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/money/refund-amount.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, pageRefundsFrom } from "#state/feature-levels.ts";
+import { quotaUsageOf } from "#state/limits/quota-usage.ts";
+import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
+import { mayPrintFor } from "#state/money/activities.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
-import { settlementActionId } from "./charge.ts";
-import { type MovementRequest, moveCredit } from "./movement.ts";
+import { refundToBudget } from "../limits/budget-refunds.ts";
 import { countUnreservedQuotaUse, quotasOfAccounts } from "../limits/quota-counts.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { settlementActionId } from "./charge.ts";
+import { type MovementRequest, moveCredit } from "./movement.ts";
 import { findMoneyRow } from "./rows.ts";
 import { findCorrectedVat, taxRefund, toPaidPart } from "./vat.ts";
 

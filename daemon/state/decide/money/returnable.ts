@@ -1,9 +1,9 @@
 // Counts what each person has paid into an observer's payment device, and so may get back from it.
-import type { TillName, UserId } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import { hasLevel, observerChangeFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { TillName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { hasLevel, observerChangeFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { isObserverBox } from "../boxes/observers.ts";
 import { tillStateOf } from "./till-lines.ts";
 

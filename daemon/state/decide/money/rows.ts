@@ -1,8 +1,8 @@
 // Finds the ledger rows that a command refers to.
-import { type CommandId, type RowId, rowId } from "../../../domain/ids.ts";
-import { isMoneyRow, type MoneyRow, type Row } from "../../../domain/money/ledger.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { type CommandId, type RowId, rowId } from "#domain/ids.ts";
+import { isMoneyRow, type MoneyRow, type Row } from "#domain/money/ledger.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /** Finds a row in the ledger or the outbox. */
 export const findRow = (view: View, id: RowId): Row | undefined =>

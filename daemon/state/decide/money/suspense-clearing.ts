@@ -1,22 +1,23 @@
 // Takes a row out of the suspense account: its payer is charged or credited after all, or it is written off.
-import { defined } from "../../../domain/defined.ts";
-import { type RowId, rowId, suspenseAccount } from "../../../domain/ids.ts";
-import { budgetOwnerOf, type Purse, toPurseField } from "../../../domain/limits/purse.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { money, zero } from "../../../domain/money/money.ts";
-import { contraAccountOf } from "../../../domain/money/movement.ts";
+import { defined } from "#domain/defined.ts";
+import { type RowId, rowId, suspenseAccount } from "#domain/ids.ts";
+import { budgetOwnerOf, type Purse, toPurseField } from "#domain/limits/purse.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { contraAccountOf } from "#domain/money/movement.ts";
 import {
+  type ClearingWay,
   clearedChargeId,
   clearingIdOf,
-  type ClearingWay,
   suspendedAmountOf,
-} from "../../../domain/money/suspense.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/money/suspense.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
 import { reopenBudget } from "../limits/budget-booking.ts";
+import { loginOf } from "../users.ts";
 import { bookCharge } from "./charge.ts";
 import { vatRateOfJob } from "./charge-move.ts";
 import { creditHeldPayment, takeHeldPayment } from "./held-payments.ts";
@@ -24,7 +25,6 @@ import { openPurse } from "./holds.ts";
 import { contraLeg } from "./legs.ts";
 import { findMoneyRow } from "./rows.ts";
 import { toPaidPart } from "./vat.ts";
-import { loginOf } from "../users.ts";
 
 export interface SuspenseCommands {
   /**

@@ -1,11 +1,11 @@
 // Books what a box reports from its time offline, and what cannot be charged or credited to its payer.
-import { type AccountId, suspenseAccount } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { View } from "../../transaction-view.ts";
+import { type AccountId, suspenseAccount } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { SuspenseReason } from "#domain/money/suspense.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { contraLeg } from "./legs.ts";
-import type { SuspenseReason } from "../../../domain/money/suspense.ts";
 
 export interface SuspendedAct {
   /** What the row's id is made of (`View.append`). */

@@ -1,8 +1,9 @@
 // Keeps the record of how each part of a user's own money, or of their debt, stands with VAT. Where credit and a
 // debt of different VAT rules cancel, it returns the VAT that the row has to add or to take out.
-import { type Account, debtOf, ownMoney } from "../../../domain/money/account.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
-import { type Money, zero } from "../../../domain/money/money.ts";
+
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { type Account, debtOf, ownMoney } from "#domain/money/account.ts";
+import { type Money, zero } from "#domain/money/money.ts";
 import {
   addCreditPart,
   type CreditPart,
@@ -10,11 +11,11 @@ import {
   removeCreditPart,
   sliceCreditParts,
   type TaxedCredit,
-} from "../../../domain/money/taxed-credit.ts";
-import { negateVat, paymentRateAt, rateOfUnrecordedDebts, type Vat } from "../../../domain/money/vat.ts";
-import { hasLevel, taxedDebtsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/taxed-credit.ts";
+import { negateVat, paymentRateAt, rateOfUnrecordedDebts, type Vat } from "#domain/money/vat.ts";
+import { hasLevel, taxedDebtsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 type Parts = readonly CreditPart[];
 

@@ -2,17 +2,17 @@
 // box, the former box might be cut off and keep taking money. The till therefore tracks that box's money
 // separately, as a second drawer. Lines from the former box are booked in full, but do not change the amount
 // that the current cashier is expected to count.
-import { defined } from "../../../domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
   accountantAccount,
   type BoxId,
   type TillName,
   tillDifferencesAccount,
-} from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { money } from "../../../domain/money/money.ts";
-import { toIncarnationTag, withNextSeries } from "../../../domain/money/receipt-numbers.ts";
+} from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { toIncarnationTag, withNextSeries } from "#domain/money/receipt-numbers.ts";
 import {
   addAmounts,
   areAmountsZero,
@@ -25,18 +25,13 @@ import {
   type TillLine,
   type TillState,
   tillAccount,
-} from "../../../domain/money/till.ts";
-import {
-  chooseTillZone,
-  type TillMovement,
-  withClosings,
-  withLine,
-} from "../../../domain/money/till-bookkeeping.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { contraLeg } from "./legs.ts";
+} from "#domain/money/till.ts";
+import { chooseTillZone, type TillMovement, withClosings, withLine } from "#domain/money/till-bookkeeping.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { userOfLogin } from "../users.ts";
-import { calendarOf } from "../../place-time.ts";
+import { contraLeg } from "./legs.ts";
 
 /** The fields of a till that are needed to write entries in its cash book. */
 export type TillPlace = Pick<Till, "name" | "zone" | "automatic">;

@@ -1,10 +1,9 @@
 // Decides a cashier's commands: open a till, hand money to the accountant, count and close. Live requests are
 // validated; commands replayed from an offline box's journal are booked whatever the till's state, because
 // the money has already moved.
-import { defined } from "../../../domain/defined.ts";
-import type { TillName } from "../../../domain/ids.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import type { TillName } from "#domain/ids.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
 import {
   type Amounts,
   areAmountsZero,
@@ -18,11 +17,12 @@ import {
   type TillState,
   type UnclaimedCash,
   withDeposit,
-} from "../../../domain/money/till.ts";
-import { floatsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/money/till.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { floatsFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import {
   closeEndedPeriods,
   inDrawerOfBox,

@@ -1,10 +1,10 @@
 // Records why money was missing from a till. An explanation moves no money and changes no till line.
-import type { TillName } from "../../../domain/ids.ts";
-import { notFound, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { TillName } from "#domain/ids.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 
 export interface TillShortageCommands {
   /** `line` is the number of the till's line in which the shortage was booked. */

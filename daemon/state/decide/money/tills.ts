@@ -1,7 +1,7 @@
 // Decides the commands that set up tills and those that issue a receipt. Only a till's own box changes the
 // till, so these decisions do not depend on other boxes.
-import { ownMoney } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
   type RowId,
@@ -9,10 +9,10 @@ import {
   takeBackCommandId,
   type UserId,
   userAccount,
-} from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+} from "#domain/ids.ts";
+import { ownMoney } from "#domain/money/account.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   isInDrawer,
   maxRecentReceipts,
@@ -25,25 +25,26 @@ import {
   type TillLine,
   type TillReceipt,
   type TillState,
-} from "../../../domain/money/till.ts";
-import type { TillMovement } from "../../../domain/money/till-bookkeeping.ts";
-import type { Vat } from "../../../domain/money/vat.ts";
-import { hasLevel, reservedReceiptsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { countReturnable } from "./returnable.ts";
-import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
+} from "#domain/money/till.ts";
+import type { TillMovement } from "#domain/money/till-bookkeeping.ts";
+import type { Vat } from "#domain/money/vat.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, reservedReceiptsFrom } from "#state/feature-levels.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { findOperator, hasPermissionSomewhere } from "../access/limited-operators.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { isSameMovement } from "../repeated-commands.ts";
-import { findActingUser } from "../../people-behind.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
+import { countReturnable } from "./returnable.ts";
 import { findMoneyRow } from "./rows.ts";
 import { inDrawerOfBox, moveTillFromBox, recordAtTill, tillStateOf, writeTillLine } from "./till-lines.ts";
 import { taxPayOut, taxReversal } from "./vat.ts";
 import { redeemVoucher } from "./vouchers.ts";
-import { findOperator, hasPermissionSomewhere } from "../access/limited-operators.ts";
 
 export interface TillCommands {
   "set-till": { input: { till: Omit<Till, "version"> } & SeenVersion; answer: Till };

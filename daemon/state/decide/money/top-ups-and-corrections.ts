@@ -1,27 +1,21 @@
 // Decides payments, corrections and grants made by an administrator or at a till.
-import type { Account } from "../../../domain/money/account.ts";
-import { splitCorrection } from "../../../domain/money/correction.ts";
-import { defined } from "../../../domain/defined.ts";
-import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "../../../domain/money/grant.ts";
-import {
-  type CommandId,
-  undoIdOf,
-  rowId,
-  type TillName,
-  type UserId,
-  userAccount,
-} from "../../../domain/ids.ts";
-import { movementOfRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { PayForm } from "../../../domain/money/till.ts";
-import { computeCurrentCredit } from "../../current-credit.ts";
-import { debtsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type CommandId, rowId, type TillName, type UserId, undoIdOf, userAccount } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import { splitCorrection } from "#domain/money/correction.ts";
+import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "#domain/money/grant.ts";
+import { movementOfRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { PayForm } from "#domain/money/till.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { debtsFrom, hasLevel } from "#state/feature-levels.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
-import { moveCredit, moveCreditWithRow } from "./movement.ts";
 import { isSameMovement } from "../repeated-commands.ts";
+import { moveCredit, moveCreditWithRow } from "./movement.ts";
 import { findMoneyRow } from "./rows.ts";
 import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
 import { markCarriedOver, markNewDebt, taxPayment, taxReversal } from "./vat.ts";

@@ -1,13 +1,14 @@
 // Decides the command that sets the VAT rule.
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type VatRule, vatRuleSet, withEarlierRule } from "../../../domain/money/vat.ts";
-import { featureLevelOf, taxedCreditFrom, taxedDebtsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+
+import { type VatRule, vatRuleSet, withEarlierRule } from "#domain/money/vat.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { featureLevelOf, taxedCreditFrom, taxedDebtsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 export interface VatCommands {
   "set-vat": { input: { vat: Pick<VatRule, "due" | "permille"> } & SeenVersion; answer: VatRule };

@@ -1,19 +1,15 @@
 // Computes the VAT of payments, charges and refunds. A setting (the VAT rule) decides whether VAT is due when
 // users pay in or when they print. Each amount is taxed exactly once, even if that setting changes between a
 // payment and a print, whichever comes first. All but `taxCharge` are called before the money is posted.
-import { type Account, debtOf, ownMoney } from "../../../domain/money/account.ts";
-import { readFunding } from "../../../domain/money/charge-funding.ts";
-import { defined } from "../../../domain/defined.ts";
-import { ownerOf, type RowId, rowId, type UserId, vatCorrectionCommandId } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { isBudgetAccount } from "../../../domain/limits/purse.ts";
-import {
-  type CreditPart,
-  scaleParts,
-  sliceCreditParts,
-  vatOfPayOut,
-} from "../../../domain/money/taxed-credit.ts";
+
+import { defined } from "#domain/defined.ts";
+import { ownerOf, type RowId, rowId, type UserId, vatCorrectionCommandId } from "#domain/ids.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
+import { type Account, debtOf, ownMoney } from "#domain/money/account.ts";
+import { readFunding } from "#domain/money/charge-funding.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { type CreditPart, scaleParts, sliceCreditParts, vatOfPayOut } from "#domain/money/taxed-credit.ts";
 import {
   grossOf,
   listVat,
@@ -24,10 +20,10 @@ import {
   type Vat,
   vatBetween,
   vatIn,
-} from "../../../domain/money/vat.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/money/vat.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findMoneyRow, findRow } from "./rows.ts";
 import {
   addDebt,

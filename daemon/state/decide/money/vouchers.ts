@@ -1,35 +1,35 @@
 // Decides the commands for vouchers, which are added in batches and redeemed once. Two boxes that redeem the
 // same voucher conflict on its record, so only one succeeds.
-import { isWithinReach } from "../../../domain/access/role-permissions.ts";
-import { freeOwnBalance } from "../../../domain/money/account.ts";
-import { firstDayOfNextSpan } from "../../../domain/calendar.ts";
-import { defaultLastDay } from "../../../domain/money/credit-origin.ts";
-import { type TillName, type UserId, userAccount } from "../../../domain/ids.ts";
-import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isWithinReach } from "#domain/access/role-permissions.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { firstDayOfNextSpan } from "#domain/calendar.ts";
+import { type TillName, type UserId, userAccount } from "#domain/ids.ts";
+import { freeOwnBalance } from "#domain/money/account.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import {
   isChangeBatch,
   maxVouchersPerBatch,
   maxVouchersPerCommand,
   refuseIfSpent,
   type VoucherBatch,
-} from "../../../domain/money/voucher.ts";
-import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+} from "#domain/money/voucher.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
-  spendableChangeFrom,
   creditOriginsFrom,
   hasLevel,
   localRecordsFrom,
+  spendableChangeFrom,
   voucherEndsFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { calendarOf } from "../../place-time.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#state/feature-levels.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
-import { countReturnable } from "./returnable.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { moveCredit } from "./movement.ts";
+import { countReturnable } from "./returnable.ts";
 import { markCarriedOver, taxPayment, taxPayOut } from "./vat.ts";
 
 export interface VoucherCommands {

@@ -1,11 +1,11 @@
 // Undoes the write-off of a debt when the cause of the debt is undone, for example when the charge is
 // refunded. Otherwise the user would both be forgiven the debt and receive the same amount as credit.
-import { type Account, debtOf, ownBalance, takeMoney } from "../../../domain/money/account.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { type Account, debtOf, ownBalance, takeMoney } from "#domain/money/account.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { contraAccountOf, movements } from "#domain/money/movement.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { takeWrittenOff } from "./taxed-credit.ts";
 import { markTaxedDebit } from "./vat.ts";

@@ -1,34 +1,35 @@
 // Decides commands for the sources from which users are synchronised (directories and imported lists):
 // starting and ending a sync run, and adding, changing and removing users during it.
-import { availableCredit, openAccount } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type BoxId, type SourceName, type UserId, userAccount } from "../../../domain/ids.ts";
-import { isDirectoryLogin, isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { PersonSource, User } from "../../../domain/people/user.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/ids.ts";
+import { availableCredit, openAccount } from "#domain/money/account.ts";
+import { isDirectoryLogin, isLogin, normalizeLogin } from "#domain/people/login.ts";
+import type { PersonSource, User } from "#domain/people/user.ts";
 import {
   addRecentLeavers,
   type RunCounts,
   type Source,
   type SourceRun,
   type SyncedFields,
-} from "../../../domain/people/user-source.ts";
-import { cloudSourcesFrom, hasLevel, widerDirectoriesFrom, windowsNamesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { findAuditChanges } from "../reports/audit-comparison.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/people/user-source.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withholdFromSource } from "#state/access/voter-secrets.ts";
+import { cloudSourcesFrom, hasLevel, widerDirectoriesFrom, windowsNamesFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { hasMaxCards } from "../access/credentials.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
-import { wasRemoved } from "./leavers.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { alwaysStoredFields, needsUpgrade } from "./people.ts";
-import { hasAllAliases, nameSyncedUser, withoutSource } from "./synced-logins.ts";
-import { chooseSourceSecrets } from "./source-secrets.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { findAuditChanges } from "../reports/audit-comparison.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
-import { withholdFromSource } from "../../voter-secrets.ts";
+import { wasRemoved } from "./leavers.ts";
+import { alwaysStoredFields, needsUpgrade } from "./people.ts";
+import { chooseSourceSecrets } from "./source-secrets.ts";
+import { hasAllAliases, nameSyncedUser, withoutSource } from "./synced-logins.ts";
 
 export interface DirectoryCommands {
   "set-source": {

@@ -1,9 +1,9 @@
 // Runs after every decision, and records the logins, names and mail addresses that a user no longer has. It goes
 // by the changed records, so no command can leave it out.
-import { listIdentifiers, type UserIdentifiers } from "../../../domain/people/user.ts";
-import { hasLevel, widerErasureFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import { listIdentifiers, type UserIdentifiers } from "#domain/people/user.ts";
+import { hasLevel, widerErasureFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 
 /** People can change their own address at will, so only the latest of each kind are kept. */

@@ -1,19 +1,20 @@
 // Keeps the tables of links in step with the groups' own records, and refuses impossible nesting.
+
+import { defined } from "#domain/defined.ts";
 import {
   findNestingProblem,
   includesGroup,
   maxGroupLevels,
   maxParents,
-} from "../../../domain/people/group-nesting.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Unit } from "../../../domain/people/organisational-unit.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { audiencesFrom, hasLevel, nestedGroupsFrom } from "../../feature-levels.ts";
-import { putGroupLink, readNesting } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { readTable } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/people/group-nesting.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { audiencesFrom, hasLevel, nestedGroupsFrom } from "#state/feature-levels.ts";
+import { putGroupLink, readNesting } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import { readTable } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 type Links = Pick<Unit, "parents" | "department" | "audience">;
 

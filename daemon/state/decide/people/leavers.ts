@@ -1,17 +1,18 @@
 // Removes users who left long ago from the replicated state. Their ledger rows stay, along with a record that
 // their account was once used.
-import { ownBalance } from "../../../domain/money/account.ts";
-import { checkNoOpenMoney } from "../../../domain/people/erasure-blockers.ts";
-import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "../../../domain/ids.ts";
+
+import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "#domain/ids.ts";
+import { ownBalance } from "#domain/money/account.ts";
+import { checkNoOpenMoney } from "#domain/people/erasure-blockers.ts";
 import {
   closedUserRetentionDays,
   daysAfter,
   defaultRetention,
-} from "../../../domain/people/personal-data-retention.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/people/personal-data-retention.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { bookDueGrants } from "../money/grant-booking.ts";
 import { forgetPushedUser } from "./scim.ts";

@@ -1,12 +1,12 @@
 // Changes the login of a person whom no directory or list supplies.
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { hasLevel, loginChangesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { readRuleBook } from "../../rule-books.ts";
-import type { View } from "../../transaction-view.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { hasLevel, loginChangesFrom } from "#state/feature-levels.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 type Logins = Partial<Pick<User, "login" | "logins">>;
 

@@ -1,12 +1,12 @@
 // Makes and updates the accounts of a library's patrons.
-import type { UserId } from "../../../domain/ids.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import { isSamePatron, type PatronFacts, patronOf } from "../../../domain/people/patron.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import { withMemberships } from "../../service-groups.ts";
-import type { View } from "../../transaction-view.ts";
+import type { UserId } from "#domain/ids.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import { isSamePatron, type PatronFacts, patronOf } from "#domain/people/patron.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { withMemberships } from "#state/people/service-groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";

@@ -1,37 +1,38 @@
 // Adds, changes and closes users.
-import { availableCredit, openAccount } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import { fitOwnGroups } from "../../../domain/people/group-nesting.ts";
-import { type JobId, type UserId, userAccount } from "../../../domain/ids.ts";
-import { isHeld } from "../../../domain/jobs/job.ts";
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { money } from "../../../domain/money/money.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
+import { isHeld } from "#domain/jobs/job.ts";
+import { availableCredit, openAccount } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { fitOwnGroups } from "#domain/people/group-nesting.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import {
   ownFields,
   type PersonProfile,
   personFieldNames,
   pickFields,
   requiredLevel,
-} from "../../../domain/people/person-fields.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
-import type { RoleScope, User } from "../../../domain/people/user.ts";
+} from "#domain/people/person-fields.ts";
+import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
+import type { RoleScope, User } from "#domain/people/user.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   directorsFrom,
   featureLevelOf,
   listKeysFrom,
   optionalActivitiesFrom,
   userProfilesFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type PermissionRule, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
-import { endGrantsOf } from "../money/grant-booking.ts";
 import { endJob } from "../jobs/job-ending.ts";
+import { endGrantsOf } from "../money/grant-booking.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
 import { changeLogin } from "./login-change.ts";
 import { withStorableLanguage } from "./stored-language.ts";

@@ -1,18 +1,19 @@
 // Decides data retention periods and the erasure of users.
-import type { IdentifierHashes } from "../../../domain/people/erasure.ts";
-import type { PaymentId, UserId } from "../../../domain/ids.ts";
+
+import type { PaymentId, UserId } from "#domain/ids.ts";
+import type { IdentifierHashes } from "#domain/people/erasure.ts";
 import {
   defaultRetention,
   maxRetentionDays,
   type Retention,
   retentionKinds,
-} from "../../../domain/people/personal-data-retention.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/people/personal-data-retention.ts";
+import type { User } from "#domain/people/user.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
 import { unlinkPatron } from "./patrons.ts";
 import { forgetPushedUser } from "./scim.ts";

@@ -1,16 +1,16 @@
 // Decides the commands that keep what is pushed by SCIM, and the token that pushes it. None of them changes a
 // person: runs of the source do that.
-import type { SourceName } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { ScimAddress, ScimMembership, ScimResource, ScimToken } from "../../../domain/people/scim.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
-import { keys } from "../../keys.ts";
-import { findActingKey, findActingUser } from "../../people-behind.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { ScimAddress, ScimMembership, ScimResource, ScimToken } from "#domain/people/scim.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 type Member = Pick<ScimAddress, "type" | "id">;
 

@@ -1,8 +1,9 @@
 // Gives slips, spends their links, and ends a slip that no longer fits its person (`daemon/domain/people/slip.ts`).
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { newCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
+
+import { newCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { patronOf } from "#domain/people/patron.ts";
 import {
   findSlipObstacle,
   firstPasswordPrefix,
@@ -11,24 +12,24 @@ import {
   type SlipReplaces,
   slipValidityMs,
   takesSlipCode,
-} from "../../../domain/people/slip.ts";
-import type { PrintCode, User } from "../../../domain/people/user.ts";
-import { keepsPasswords } from "../../../domain/people/user-source.ts";
-import { slipsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+} from "#domain/people/slip.ts";
+import type { PrintCode, User } from "#domain/people/user.ts";
+import { keepsPasswords } from "#domain/people/user-source.ts";
+import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { slipsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import {
   type CommandHeader,
   type CommandOf,
   type CommandTable,
-  done,
   type Done,
+  done,
   usualRules,
 } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
-import { patronOf } from "../../../domain/people/patron.ts";
 
 export interface SlipCommands {
   /**

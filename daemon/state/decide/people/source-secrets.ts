@@ -1,11 +1,12 @@
-// Decides which sealed secrets a source of users has after a change of its settings.
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+// Decides which encrypted secrets a source of users has after a change of its settings.
+
 import {
   directoryDestination,
   maySendSourceSecret,
   refuseWithoutSecret,
-} from "../../../domain/access/secret-destination.ts";
-import type { Source } from "../../../domain/people/user-source.ts";
+} from "#domain/access/secret-destination.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 
 type SecretChange = Partial<Pick<Source, "secret" | "sealedKey" | "options">>;
 

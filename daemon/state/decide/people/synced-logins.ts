@@ -1,9 +1,9 @@
 // Assigns the logins of a user who comes from a source: their own, their former ones, and their aliases. An alias
 // is a further name that the source gives, such as a second mail address. It lasts as long as the source gives it.
-import type { SourceName } from "../../../domain/ids.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { SourceName } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { alwaysStoredFields, maxLogins, removeNamesake, setLogins } from "./people.ts";
 

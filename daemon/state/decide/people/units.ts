@@ -1,18 +1,18 @@
 // Decides the commands that add, change and remove units: sites, groups, departments and activities.
 
-import type { Unit, UnitKind } from "../../../domain/people/organisational-unit.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
 import { adoptUnitName, bookDueRefill } from "../limits/budget-booking.ts";
 import { removeBudget } from "../limits/budgets.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
-import { findChildGroup, relinkGroup } from "./group-links.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { budgetAccount } from "../../../domain/limits/purse.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { findChildGroup, relinkGroup } from "./group-links.ts";
 
 export interface UnitCommands {
   /** Adds or changes a site, group, department or activity. An empty string removes a field. */

@@ -1,11 +1,11 @@
 // Runs after every decision, and records the site at which a visitor last paid, printed or copied. The roles that
 // are limited to that site then see the visit.
-import type { CopierName, PrinterName } from "../../../domain/ids.ts";
-import { isMoneyRow, type Row } from "../../../domain/money/ledger.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { hasLevel, visitSitesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+import type { CopierName, PrinterName } from "#domain/ids.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { hasLevel, visitSitesFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 
 /** Without a site, the visit stays at the one that it has. */

@@ -1,19 +1,20 @@
 // Decides the commands for visits. A visit creates a temporary user with a print code, and ends in the same
 // way as any user account that expires.
-import { openAccount } from "../../../domain/money/account.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type PrinterName, type UserId, userAccount } from "../../../domain/ids.ts";
-import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isCardValid, type User } from "../../../domain/people/user.ts";
-import { maxVisitHours, visitDigits, visitMs } from "../../../domain/people/visit.ts";
-import { hasLevel, longVisitsFrom, offeredPagesFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { hasRoomForVisit } from "../../visit-room.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { isCardValid, type User } from "#domain/people/user.ts";
+import { maxVisitHours, visitDigits, visitMs } from "#domain/people/visit.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, longVisitsFrom, offeredPagesFrom } from "#state/feature-levels.ts";
+import { hasRoomForVisit } from "#state/people/visit-room.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { addCard } from "../access/credentials.ts";
+import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
 import { withStorableLanguage } from "./stored-language.ts";
 import { withVisitSite } from "./visit-sites.ts";

@@ -1,21 +1,7 @@
 // Reserves money for the session at a copier, and books the pages that it counted. They are made already, so
 // nothing is refused: what the credit does not cover is owed.
 
-import { addToTally, type Tally } from "../../../domain/jobs/document.ts";
-import { type Bill, splitAmongHolds } from "../../../domain/jobs/final-charge.ts";
-import { restIdOf } from "../../../domain/jobs/job-parts.ts";
-import type { Funding, Reservation } from "../../../domain/jobs/reservation.ts";
-import { chooseOfferedSides, listPriceOf } from "../../../domain/limits/offered-pages.ts";
-import { fundsOf } from "../../../domain/money/account.ts";
-import {
-  type CopierSlice,
-  listSlices,
-  sumSlicesAgainst,
-  withSlice,
-} from "../../../domain/money/copier-slice.ts";
-import type { Copier, CopierReview } from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import { fitGroups } from "../../../domain/people/group-nesting.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
   type CopierName,
@@ -24,43 +10,52 @@ import {
   type PrinterName,
   type QueueName,
   type UserId,
-} from "../../../domain/ids.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
-import { budgetOwnerOf, type Purse } from "../../../domain/limits/purse.ts";
-import { measureOf, type QuotaUse, quotaUseOf } from "../../../domain/limits/quota-usage.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { sumBy, totalAmount } from "../../../domain/sum.ts";
-import { dayMs } from "../../../domain/time-units.ts";
-import { budgetOfPurse, currentBudgetAccount } from "../../budgets.ts";
+} from "#domain/ids.ts";
+import { type Bill, splitAmongHolds } from "#domain/jobs/charges/final-charge.ts";
+import type { Funding, Reservation } from "#domain/jobs/charges/reservation.ts";
+import { addToTally, type Tally } from "#domain/jobs/document.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import { chooseOfferedSides, listPriceOf } from "#domain/limits/offered-pages.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { measureOf, type QuotaUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
+import { fundsOf } from "#domain/money/account.ts";
+import { type CopierSlice, listSlices, sumSlicesAgainst, withSlice } from "#domain/money/copier-slice.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
+import { fitGroups } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Copier, CopierReview } from "#domain/printers/copier.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { copierSlicesFrom, hasLevel } from "#state/feature-levels.ts";
+import {
+  countingAccountOf,
+  describeShare,
+  listShareAccounts,
+  quotaLimitsFor,
+  unspentOf,
+} from "#state/limits/remaining-quota.ts";
+import { rememberActivity } from "#state/money/activities.ts";
+import { budgetOfPurse, currentBudgetAccount } from "#state/money/budgets.ts";
+import { isBudgetMember } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
 import {
   type CopiedPages,
   copierNamed,
   machineOf,
   mayScan,
   mayUseCopierFunction,
-  priceCopies,
   type PricedCopies,
-} from "../../copy-pricing.ts";
-import { copierSlicesFrom, hasLevel } from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { isBudgetMember } from "../../purse-choice.ts";
-import {
-  countingAccountOf,
-  quotaLimitsFor,
-  describeShare,
-  listShareAccounts,
-  unspentOf,
-} from "../../remaining-quota.ts";
-import type { View } from "../../transaction-view.ts";
+  priceCopies,
+} from "#state/prices/copy-pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendJobRow, hasJobEnded, toJobOfRow } from "../jobs/job-ending.ts";
 import type { AfterRecall } from "../limits/offered-pages.ts";
 import { saveQuotaAccount } from "../limits/quota-counts.ts";
 import { bookCharge } from "../money/charge.ts";
 import { holdPages, openPurse } from "../money/holds.ts";
-import { rememberActivity } from "../../activities.ts";
 
 export interface CopyCommands {
   /**

@@ -1,11 +1,12 @@
 // Decides the command that sets up sign-in on a copier's own panel.
-import type { Copier } from "../../../domain/printers/copier.ts";
-import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
-import type { CopierName } from "../../../domain/ids.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+
+import type { CopierName } from "#domain/ids.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { PanelSetup } from "#domain/printers/copier-panel.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale } from "../optimistic-locking.ts";
 import { auditChange } from "./setup-changes.ts";

@@ -1,25 +1,26 @@
 // Applies print rules and opening hours at a copier, to decide whether a user may copy, at what price and
 // for which activity. Rules about a queue, source, label, format, title or duplex apply only to documents.
-import type { Copier } from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import { plainTicket, type Tally } from "../../../domain/jobs/document.ts";
-import type { PrinterName, QueueName } from "../../../domain/ids.ts";
-import { toLocalTime } from "../../../domain/limits/opening-hours.ts";
-import { quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
-import { type Rule, type RuleCondition, runRules, testsQuota } from "../../../domain/limits/print-rule.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { displayName } from "../../../domain/printers/printing.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import { activityOf } from "../../activities.ts";
-import { copyRunsFrom, hasLevel, ruledCopyPricesFrom } from "../../feature-levels.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { isClosedTo, isPrinterOpen, zoneOfSite } from "../../place-time.ts";
-import { applyRulePriceFactor } from "../../pricing.ts";
-import { createQuotaLeftReader } from "../../remaining-quota.ts";
-import { readRuleBook } from "../../rule-books.ts";
-import { findRuleRefusal } from "../../rule-refusal.ts";
-import type { KeyReader } from "../../transaction-view.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, QueueName } from "#domain/ids.ts";
+import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
+import { plainTicket, type Tally } from "#domain/jobs/document.ts";
+import { toLocalTime } from "#domain/limits/opening-hours.ts";
+import { type Rule, type RuleCondition, runRules, testsQuota } from "#domain/limits/print-rule.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { displayName } from "#domain/printers/printing.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { copyRunsFrom, hasLevel, ruledCopyPricesFrom } from "#state/feature-levels.ts";
+import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { findRuleRefusal } from "#state/limits/rule-refusal.ts";
+import { activityOf } from "#state/money/activities.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { isClosedTo, isPrinterOpen, zoneOfSite } from "#state/place-time.ts";
+import { applyRulePriceFactor } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { KeyReader } from "#state/storage/transaction-view.ts";
 
 export interface CopyCheck {
   readonly copier: Copier;

@@ -1,18 +1,19 @@
 // Decides the commands that set up copiers.
-import { type Copier, type FoundCounters, usesRunSettings } from "../../../domain/printers/copier.ts";
-import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type CopierName, isName, type UserId } from "../../../domain/ids.ts";
-import { copierMeterName } from "../../../domain/printers/meter-reading.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { copyRunsFrom, fullCopierTrialFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+
+import { defined } from "#domain/defined.ts";
+import { type CopierName, isName, type UserId } from "#domain/ids.ts";
+import { type Copier, type FoundCounters, usesRunSettings } from "#domain/printers/copier.ts";
+import type { PanelSetup } from "#domain/printers/copier-panel.ts";
+import { copierMeterName } from "#domain/printers/meter-reading.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { copyRunsFrom, fullCopierTrialFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface CopierCommands {

@@ -1,6 +1,7 @@
 // Saves and removes leases, and the figures of their invoices.
-import { daysBetween } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
+import { daysBetween } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { zero } from "#domain/money/money.ts";
 import {
   addInvoice,
   billsClicks,
@@ -9,22 +10,21 @@ import {
   invoiceIdOf,
   type Lease,
   type LeaseTerms,
+  listMachines,
   maxInvoiceDays,
   maxRevisions,
-  listMachines,
   type PoolMember,
-} from "../../../domain/printers/lease.ts";
-import { pickLeasePrices, revisePrices } from "../../../domain/printers/lease-revisions.ts";
-import { zero } from "../../../domain/money/money.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, leaseAccountsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import { findLeasedDevice } from "../../leased-device.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/printers/lease.ts";
+import { pickLeasePrices, revisePrices } from "#domain/printers/lease-revisions.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, leaseAccountsFrom } from "#state/feature-levels.ts";
+import { findLeasedDevice } from "#state/leased-device.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { versionConflict } from "./setup-changes.ts";
 
 export interface LeaseCommands {

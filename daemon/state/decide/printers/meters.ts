@@ -1,14 +1,14 @@
 // Records meter readings. Every box that reaches a device may read it; the first reading of a day counts.
-import { addDays } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId, PrinterName } from "../../../domain/ids.ts";
-import { copierOfMeter, isSoundReading, type MeterReading } from "../../../domain/printers/meter-reading.ts";
-import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hourMs } from "../../../domain/time-units.ts";
-import { addReading, maxRecentReadings, takeTonerOrders } from "../../../domain/printers/toner-forecast.ts";
-import { keys } from "../../keys.ts";
-import { calendarOf } from "../../place-time.ts";
-import type { View } from "../../transaction-view.ts";
+import { addDays } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, PrinterName } from "#domain/ids.ts";
+import { copierOfMeter, isSoundReading, type MeterReading } from "#domain/printers/meter-reading.ts";
+import { addReading, maxRecentReadings, takeTonerOrders } from "#domain/printers/toner-forecast.ts";
+import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { enqueueMail } from "../reports/mail-queue.ts";
 

@@ -1,20 +1,21 @@
 // Records prints that bypassed Quoin. Each gets a ledger row with its price, but nobody is charged.
+
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, QueueName } from "#domain/ids.ts";
 import {
   type CountedPrint,
   maxCountedPerCommand,
   maxEarlierLines,
-} from "../../../domain/jobs/counted-print.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type PackedFacts, packCounts, plainTicket } from "../../../domain/jobs/document.ts";
-import type { PrinterName, QueueName } from "../../../domain/ids.ts";
-import { money } from "../../../domain/money/money.ts";
-import { quoteDocument } from "../../../domain/jobs/price.ts";
-import type { Printer } from "../../../domain/printers/printing.ts";
-import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { sumBy } from "../../../domain/sum.ts";
-import { keys } from "../../keys.ts";
-import { pricesAtMachine } from "../../pricing.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/jobs/charges/counted-print.ts";
+import { quoteDocument } from "#domain/jobs/charges/price.ts";
+import { type PackedFacts, packCounts, plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { pricesAtMachine } from "#state/prices/pricing.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandHeader, type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendJobRow, findJobEndRow, hasJobEnded, toJobOfRow } from "../jobs/job-ending.ts";
 

@@ -1,15 +1,15 @@
 // Adds, changes and removes printers, and records what they report.
-import type { PrinterAccounting } from "../../../domain/printers/accounting-code.ts";
-import { defined } from "../../../domain/defined.ts";
+
 import {
-  type CopierName,
-  isName,
-  type PriceName,
-  type PrinterName,
-  type QueueName,
-} from "../../../domain/ids.ts";
-import { compareDevices, type DeviceIdentity, identityOf } from "../../../domain/printers/device-identity.ts";
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
+  isSamePrinterHost,
+  maySendAccountingCode,
+  refuseWithoutSecret,
+} from "#domain/access/secret-destination.ts";
+import { defined } from "#domain/defined.ts";
+import { type CopierName, isName, type PriceName, type PrinterName, type QueueName } from "#domain/ids.ts";
+import type { PrinterAccounting } from "#domain/printers/accounting-code.ts";
+import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import {
   deviceOf,
   isSameModel,
@@ -17,30 +17,25 @@ import {
   type Printer,
   protocolOf,
   type SnmpReader,
-} from "../../../domain/printers/printing.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+} from "#domain/printers/printing.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   accountingCodesFrom,
   deviceIdentitiesFrom,
   hasLevel,
   printerPlacesFrom,
-  userProfilesFrom,
   statedColorFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { endAlerts } from "../reports/alerts.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+  userProfilesFrom,
+} from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
-import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { endAlerts } from "../reports/alerts.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
-import {
-  isSamePrinterHost,
-  maySendAccountingCode,
-  refuseWithoutSecret,
-} from "../../../domain/access/secret-destination.ts";
 
 export interface PrinterCommands {
   /**

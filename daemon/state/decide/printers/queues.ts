@@ -1,18 +1,18 @@
 // Adds, changes and removes queues.
 
-import { isName, type QueueName } from "../../../domain/ids.ts";
-import { isPool } from "../../../domain/printers/pool.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, poolsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
+import { isName, type QueueName } from "#domain/ids.ts";
+import { isPool } from "#domain/printers/pool.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { hasLevel, poolsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import { findLimitedReach } from "../access/limited-reach.ts";
 import { type CommandOf, type CommandTable, type Done, usualRules } from "../command-table.ts";
 import { checkOriginals, originalsNote, withPrinterModels } from "../jobs/driver-passthrough.ts";
-import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { checkQueueDefaults } from "../jobs/print-options.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface QueueCommands {

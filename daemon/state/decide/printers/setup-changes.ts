@@ -1,11 +1,12 @@
 // Helpers for changes to printers, queues, prices and terminals. Each such change increments the store key
 // /q/config. Every decision that computes a price reads that key, and so detects a concurrent change.
-import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandHeader, type Done, done } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandHeader, done, type Done } from "../command-table.ts";
 
 /** Refuses a stale version. Version 0 means that the caller tried to create something whose name is taken. */
 export const versionConflict = (

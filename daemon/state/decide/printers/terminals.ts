@@ -1,18 +1,14 @@
 // Sets up terminals, their screens and the profiles of their card readers.
-import { isName, type TerminalName } from "../../../domain/ids.ts";
-import type { Terminal } from "../../../domain/printers/printing.ts";
-import {
-  type CardForm,
-  maxReaderProfiles,
-  type ReaderProfiles,
-} from "../../../domain/printers/reader-profile.ts";
-import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import type { SeenVersion } from "../../seen-version.ts";
-import type { View } from "../../transaction-view.ts";
-import { appendAuditRow } from "../reports/audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+import { isName, type TerminalName } from "#domain/ids.ts";
+import type { Terminal } from "#domain/printers/printing.ts";
+import { type CardForm, maxReaderProfiles, type ReaderProfiles } from "#domain/printers/reader-profile.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { SeenVersion } from "#state/storage/seen-version.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface TerminalCommands {

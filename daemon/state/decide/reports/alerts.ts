@@ -1,11 +1,12 @@
 // Handles the commands that report device alerts. Several boxes can observe the same alert at once. One
 // ledger row is written when the first box reports the alert, and one when the last box reports its end.
-import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../../../domain/reports/alert.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId, CommandId } from "../../../domain/ids.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
+import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "#domain/reports/alert.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
 export interface AlertCommands {
   /**

@@ -1,17 +1,18 @@
 // Finds the values before and after an audited act, by comparing the record that the command has written with
 // the one that it replaces.
-import { showMoney } from "../../../domain/money/money.ts";
-import { describeNetworks } from "../../../domain/access/place-networks.ts";
-import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
-import { type AuditChange, type AuditValues, listChanges } from "../../../domain/reports/audit-changes.ts";
-import { budgetOwnerOf, type PayerSetting } from "../../../domain/limits/purse.ts";
-import type { Quota } from "../../../domain/limits/quota.ts";
-import { foldForSearch } from "../../../domain/search-text.ts";
-import { vatRuleSet } from "../../../domain/money/vat.ts";
-import type { Key, Records } from "../../keys.ts";
-import type { TableName, Tables } from "../../table-records.ts";
-import { readTable } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
+
+import { describeNetworks } from "#domain/access/place-networks.ts";
+import { budgetOwnerOf, type PayerSetting } from "#domain/limits/purse.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import { showMoney } from "#domain/money/money.ts";
+import { vatRuleSet } from "#domain/money/vat.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import { type AuditChange, type AuditValues, listChanges } from "#domain/reports/audit-changes.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import type { Key, Records } from "#state/storage/keys.ts";
+import type { TableName, Tables } from "#state/storage/table-records.ts";
+import { readTable } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /** `subject` is that of the audit row. It picks the record, where a key or a command holds several. */
 type Comparison = (view: View, subject: string) => AuditChange[];

@@ -1,19 +1,20 @@
 // The audit log: one row in the ledger for each change that an operator makes.
-import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
-import { defined } from "../../../domain/defined.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import { auditChangesFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { findAuditChanges } from "./audit-comparison.ts";
+
+import { defined } from "#domain/defined.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import { auditChangesFrom, hasLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import {
   type CommandHeader,
   type CommandOf,
   type CommandTable,
-  done,
   type Done,
+  done,
   usualRules,
 } from "../command-table.ts";
+import { findAuditChanges } from "./audit-comparison.ts";
 
 /** An act that changes nothing in the replicated state, such as a new setting of one box or an export. */
 export interface OutsideAct {

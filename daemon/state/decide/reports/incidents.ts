@@ -1,17 +1,17 @@
 // Decides reports of incidents. Several boxes can report the same incident at once, and it is mailed once.
-import type { BoxId } from "../../../domain/ids.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import {
   type Incident,
   type IncidentTexts,
   isIncidentMailDue,
   mailPauseMs,
   maxIncidents,
-} from "../../../domain/reports/mail-queue.ts";
-import { badInput, type Refusal } from "../../../domain/refusal.ts";
-import { keys } from "../../keys.ts";
-import { readTable, setTableEntry } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/reports/mail-queue.ts";
+import { keys } from "#state/storage/keys.ts";
+import { readTable, setTableEntry } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { enqueueMail } from "./mail-queue.ts";
 
 export interface IncidentCommands {

@@ -1,22 +1,23 @@
 // Decides commands for the cluster's shared queue of outgoing mail. A box that has a mail server claims mails
 // from that queue and sends them. Also decides which box takes an incoming mail.
-import { entryOf } from "../../../domain/people/group-nesting.ts";
-import type { UserId } from "../../../domain/ids.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
 import {
   isMailClaimable,
-  type MailOrder,
   isMailOrderOld,
+  type MailOrder,
   mailWays,
   receivedMailRetentionMs,
-} from "../../../domain/reports/mail-queue.ts";
-import { maxPushAddresses, type PushAddress } from "../../../domain/reports/push-address.ts";
-import { notFound, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Message, NoticeEvent } from "../../../domain/reports/user-notification.ts";
-import { keys } from "../../keys.ts";
-import { hasTables } from "../../tables.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
+} from "#domain/reports/mail-queue.ts";
+import { maxPushAddresses, type PushAddress } from "#domain/reports/push-address.ts";
+import type { Message, NoticeEvent } from "#domain/reports/user-notification.ts";
+import { keys } from "#state/storage/keys.ts";
+import { hasTables } from "#state/storage/tables.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
 export interface MailOrderCommands {
   /**

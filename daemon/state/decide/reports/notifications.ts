@@ -1,24 +1,24 @@
 // Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
-import type { JobId, UserId } from "../../../domain/ids.ts";
-import { hasStrength, type IdentityStrength, isHeld } from "../../../domain/jobs/job.ts";
-import { asksForAnswer } from "../../../domain/jobs/job-question.ts";
-import type { Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { hasStrength, type IdentityStrength, isHeld } from "#domain/jobs/job.ts";
+import { asksForAnswer } from "#domain/jobs/job-question.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import {
+  isAboutBudget,
   type Message,
   type NoticeDefaults,
   type NoticeEvent,
   type NoticeLevel,
   withMessage,
-  isAboutBudget,
-} from "../../../domain/reports/user-notification.ts";
-import { hasLevel, mailMessagesFrom, questionsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { enqueueNotification } from "./mail-queue.ts";
+} from "#domain/reports/user-notification.ts";
+import { hasLevel, mailMessagesFrom, questionsFrom } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendRefusal, withoutNames } from "../jobs/refused-print-rows.ts";
 import { findOpenUser } from "../users.ts";
+import { enqueueNotification } from "./mail-queue.ts";
 
 export interface NotificationCommands {
   /** Sets the default notification preferences. */

@@ -1,11 +1,8 @@
 // Decides scheduled report mails: administrators set them up, and one box claims each mailing.
-import { defined } from "../../../domain/defined.ts";
-import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import {
-  firstDayOfLastEndedSpan,
-  isReportMailDue,
-  type ReportMail,
-} from "../../../domain/reports/report-mail.ts";
+import { defined } from "#domain/defined.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "#domain/reports/report-mail.ts";
 import {
   costMailsFrom,
   directorsFrom,
@@ -13,12 +10,11 @@ import {
   localRecordsFrom,
   meterMailsFrom,
   takingsMailsFrom,
-} from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "./audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
 
 export interface ReportMailCommands {
   "set-report-mail": { input: { mail: Omit<ReportMail, "sent"> }; answer: ReportMail };

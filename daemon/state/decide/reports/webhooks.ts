@@ -1,8 +1,9 @@
 // Decides the commands for webhooks. Administrators set them up; one box delivers each webhook and reports
 // its progress.
-import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { entryOf } from "#domain/people/group-nesting.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import {
   type Delivery,
   maxKeptDeliveries,
@@ -10,13 +11,12 @@ import {
   type Webhook,
   type WebhookFailure,
   webhookLeaseMs,
-} from "../../../domain/reports/webhook.ts";
-import { keys } from "../../keys.ts";
-import type { View } from "../../transaction-view.ts";
+} from "#domain/reports/webhook.ts";
+import { withholdFromWebhook } from "#state/access/voter-secrets.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "./audit.ts";
-import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { entryOf } from "../../../domain/people/group-nesting.ts";
-import { withholdFromWebhook } from "../../voter-secrets.ts";
 
 export interface WebhookCommands {
   /**

@@ -1,5 +1,5 @@
 // Queries about the powers that wait because somebody with fewer rights set a credential.
-import { judgeRight, listNamedPrinters } from "../../../domain/limits/access-right.ts";
+
 import {
   heading,
   opens,
@@ -7,17 +7,13 @@ import {
   releasingAll,
   releasingFor,
   rolesOf,
-} from "../../../domain/access/credential-trust.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Unit } from "../../../domain/people/organisational-unit.ts";
-import { budgetAccount, type BudgetOwner } from "../../../domain/limits/purse.ts";
-import { hasPermission } from "../../../domain/access/role-permissions.ts";
-import { type CredentialKind, credentialKinds, type User } from "../../../domain/people/user.ts";
-import { budgetOf } from "../../budgets.ts";
-import { groupsOf } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
-import { listGroupsWithRights, readRightsOf } from "../../rights.ts";
+} from "#domain/access/credential-trust.ts";
+import { hasPermission } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import { judgeRight, listNamedPrinters } from "#domain/limits/access-right.ts";
+import { type BudgetOwner, budgetAccount } from "#domain/limits/purse.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { type CredentialKind, credentialKinds, type User } from "#domain/people/user.ts";
 import {
   actsAsHead,
   hasOwnAdminRightAnywhere,
@@ -26,12 +22,17 @@ import {
   listBrowserCredentials,
   listReleaseCredentials,
   toLimited,
-} from "../../trusted-credentials.ts";
-import { listOperatorDelegations } from "./operators.ts";
+} from "#state/access/trusted-credentials.ts";
+import { listGroupsWithRights, readRightsOf } from "#state/limits/rights.ts";
+import { budgetOf } from "#state/money/budgets.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { listUnitsManagedBy, readWholeNesting } from "#state/people/units.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 import { ifUserInScope } from "../scope-rules.ts";
-import { listUnitsManagedBy, readWholeNesting } from "../../units.ts";
 import { listTokensOf } from "./credentials.ts";
+import { listOperatorDelegations } from "./operators.ts";
 
 export interface CredentialTrustQueries {
   /** The kinds of a user's credentials that keep a role, a right, a delegation or a headship on hold. */

@@ -1,13 +1,14 @@
 // Queries about cards, print codes and personal queue tokens.
-import { ifUserInScope } from "../scope-rules.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
-import { isCardValid, type PrintCode, type User, type UserCard } from "../../../domain/people/user.ts";
-import { keys, type QueueToken } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+
+import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import type { UserId } from "#domain/ids.ts";
+import { hasEndedCode } from "#domain/people/slip.ts";
+import { isCardValid, type PrintCode, type User, type UserCard } from "#domain/people/user.ts";
+import { keys, type QueueToken } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { findActiveUser, findFirst, userInScope, usersInScope } from "../people/people-lookup.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
-import { hasEndedCode } from "../../../domain/people/slip.ts";
+import { ifUserInScope } from "../scope-rules.ts";
 
 export interface CredentialQueries {
   "user-by-card": { input: { indexes: readonly string[] }; answer: User | undefined };

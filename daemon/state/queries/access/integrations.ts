@@ -1,16 +1,16 @@
 // Queries about API keys, webhooks and users' access to cloud storage.
-import { listRecent } from "../../../domain/access/account-control.ts";
-import { type ApiKey, makerOf } from "../../../domain/access/api-key.ts";
-import { ifUserInScope } from "../scope-rules.ts";
-import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { programActorNames } from "../../../domain/access/role-permissions.ts";
-import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
-import type { Webhook } from "../../../domain/reports/webhook.ts";
-import { keys } from "../../keys.ts";
-import { findActingKey, findActingUser, listPeopleBehind } from "../../people-behind.ts";
-import type { StateReader } from "../../reader.ts";
+import { listRecent } from "#domain/access/account-control.ts";
+import { type ApiKey, makerOf } from "#domain/access/api-key.ts";
+import { programActorNames } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { CloudAccess, CloudKind } from "#domain/jobs/scans/cloud.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
+import type { Webhook } from "#domain/reports/webhook.ts";
+import { findActingKey, findActingUser, listPeopleBehind } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
+import { ifUserInScope } from "../scope-rules.ts";
 
 export interface IntegrationQueries {
   "api-keys": { input: object; answer: readonly ApiKey[] };

@@ -1,26 +1,26 @@
 // Queries about an operator's rights, for acts that are no command or that become one only later.
-import type { Actor } from "../../../domain/access/actor.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { normalizeEmail } from "../../../domain/people/login.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Permission } from "../../../domain/access/role-permissions.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { checkNotAbove } from "../../decide/access/escalation.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { Permission } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isDelegationActive } from "#domain/jobs/delegation.ts";
+import { normalizeEmail } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import { Ownership } from "#state/access/ownership.ts";
+import { checkNotAbove } from "#state/decide/access/escalation.ts";
 import {
   findOperator,
   hasPermissionFor,
   hasPermissionSomewhere,
   type RightsView,
-} from "../../decide/access/limited-operators.ts";
-import type { LimitedReach } from "../../decide/access/limited-reach.ts";
-import { keys } from "../../keys.ts";
-import { Ownership } from "../../ownership.ts";
-import type { StateReader } from "../../reader.ts";
+} from "#state/decide/access/limited-operators.ts";
+import type { LimitedReach } from "#state/decide/access/limited-reach.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
+import { listUnitsManagedBy } from "#state/people/units.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { peopleLookups } from "../people/people-lookup.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
-import { isDelegationActive } from "../../../domain/jobs/delegation.ts";
-import { findActingKey, findActingUser } from "../../people-behind.ts";
-import { listUnitsManagedBy } from "../../units.ts";
 
 export interface OperatorQueries {
   /** Why `by` may not use a permission on a user (without one: anywhere), or undefined if they may. */

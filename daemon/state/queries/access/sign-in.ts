@@ -1,27 +1,28 @@
 // Queries about browser sessions, lockouts after failed sign-ins, and identity providers.
-import type { Recovery } from "../../../domain/access/recovery-code.ts";
-import { ifUserInScope, recordInScope, recordsInScope } from "../scope-rules.ts";
-import {
-  isUserLock,
-  type Lock,
-  type LockKind,
-  lockedUntil,
-  parseLockSubject,
-} from "../../../domain/access/sign-in-lockout.ts";
-import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
-import type { StateReader } from "../../reader.ts";
+
 import {
   type IdentityProvider,
   type ProvenSignIn,
   type SamlKey,
   type SecondFactor,
   signInReplayWindowMs,
-} from "../../../domain/access/identity-provider.ts";
-import type { ProviderName, UserId } from "../../../domain/ids.ts";
-import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
-import { keys } from "../../keys.ts";
-import { type ProviderMemberships, listWithheld } from "../../service-groups.ts";
+} from "#domain/access/identity-provider.ts";
+import type { Recovery } from "#domain/access/recovery-code.ts";
+import type { BrowserSession } from "#domain/access/session-lifetime.ts";
+import {
+  isUserLock,
+  type Lock,
+  type LockKind,
+  lockedUntil,
+  parseLockSubject,
+} from "#domain/access/sign-in-lockout.ts";
+import type { ProviderName, UserId } from "#domain/ids.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
+import { listWithheld, type ProviderMemberships } from "#state/people/service-groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
+import { ifUserInScope, recordInScope, recordsInScope } from "../scope-rules.ts";
 
 export interface CurrentLock {
   readonly kind: LockKind;
@@ -43,7 +44,7 @@ export interface SignInQueries {
   /** The browser sessions that were opened by signing in at an identity provider. */
   "provider-sessions": { input: { provider: ProviderName }; answer: readonly BrowserSession[] };
   lock: { input: { subject: string }; answer: Lock | undefined };
-  /** What wrong tries have locked at the moment, the lock that lasts longest first. */
+  /** What failed attempts have locked at the moment, the lock that lasts longest first. */
   locks: { input: object; answer: readonly CurrentLock[] };
   "second-factor": { input: { user: UserId }; answer: SecondFactor | undefined };
   /** Identity providers, sorted by name. */

@@ -1,6 +1,6 @@
 // Queries about the secrets that only voters have. Observers get no answers.
-import type { ExposedSecret, SecretOwner } from "../../../domain/access/secret-owner.ts";
-import { keys, type Meta } from "../../keys.ts";
+import type { ExposedSecret, SecretOwner } from "#domain/access/secret-owner.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface VoterSecretQueries {

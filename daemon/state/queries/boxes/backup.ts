@@ -1,6 +1,6 @@
 // Queries about backups.
-import { type BackupSecrets, isOnOwnDisk, type NightlyBackup } from "../../../domain/boxes/nightly-backup.ts";
-import { keys } from "../../keys.ts";
+import { type BackupSecrets, isOnOwnDisk, type NightlyBackup } from "#domain/boxes/nightly-backup.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface BackupQueries {

@@ -1,9 +1,9 @@
 // Queries about the place's calendar.
-import type { PlaceCalendar } from "../../../domain/boxes/place-calendar.ts";
-import { type ChosenSpan, chosenSpans } from "../../../domain/calendar.ts";
-import { calendarOf } from "../../place-time.ts";
-import type { StateReader } from "../../reader.ts";
-import { readTable } from "../../tables.ts";
+import type { PlaceCalendar } from "#domain/boxes/place-calendar.ts";
+import { type ChosenSpan, chosenSpans } from "#domain/calendar.ts";
+import { calendarOf } from "#state/place-time.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface CalendarQueries {

@@ -1,24 +1,25 @@
 // Queries about the boxes of the cluster.
-import type { DayTakings } from "../../../domain/boxes/observer-takings-limit.ts";
-import { withDistinctNames, withOwnName } from "../../../domain/boxes/box-names.ts";
-import type { BoxRecord } from "../../../domain/boxes/box.ts";
-import type { HeldPayment } from "../../../domain/money/held-payment.ts";
-import type { JoinToken } from "../../../domain/boxes/join-token.ts";
-import type { BoxId } from "../../../domain/ids.ts";
-import { listPostParts, type PostPart } from "../../box-post.ts";
-import { featureLevelOf } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { QueryTable } from "../query-table.ts";
-import { emptyInScope } from "../scope-rules.ts";
-import type { CutPlan } from "../../../domain/boxes/cut-plan.ts";
-import type { Rollout, UpdateReport } from "../../../domain/boxes/rollout.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
+
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { withDistinctNames, withOwnName } from "#domain/boxes/box-names.ts";
+import type { CutPlan } from "#domain/boxes/cut-plan.ts";
+import type { JoinToken } from "#domain/boxes/join-token.ts";
+import type { DayTakings } from "#domain/boxes/observer-takings-limit.ts";
+import type { Rollout, UpdateReport } from "#domain/boxes/rollout.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { HeldPayment } from "#domain/money/held-payment.ts";
+import { listPostParts, type PostPart } from "#state/box-post.ts";
 import {
   type BoxForecast,
   computePlanExposure,
-  forecastCuts,
   type ForecastRequest,
-} from "../../cut-forecast.ts";
+  forecastCuts,
+} from "#state/cut-forecast.ts";
+import { featureLevelOf } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { QueryTable } from "../query-table.ts";
+import { emptyInScope } from "../scope-rules.ts";
 
 export interface ClusterQueries {
   /** Every box of the cluster, removed ones included. */

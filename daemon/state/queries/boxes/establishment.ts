@@ -1,14 +1,10 @@
 // Queries about the establishment's name and logo, and about the first steps that it declined.
-import {
-  type ClientNetwork,
-  findClientNetwork,
-  openNetworks,
-} from "../../../domain/access/place-networks.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Establishment, Letterhead } from "../../../domain/boxes/establishment.ts";
-import type { DeclinableStep } from "../../../domain/boxes/first-steps.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { type ClientNetwork, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import type { Establishment, Letterhead } from "#domain/boxes/establishment.ts";
+import type { DeclinableStep } from "#domain/boxes/first-steps.ts";
+import { defined } from "#domain/defined.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface EstablishmentQueries {

@@ -1,27 +1,28 @@
 // Queries about jobs, their prices and their releases.
-import { emptyInScope, ifUserInScope, recordsInScope } from "../scope-rules.ts";
-import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
-import { type Delegation, isDelegationActive, isShareable } from "../../../domain/jobs/delegation.ts";
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../../domain/ids.ts";
-import { isHeld, type Job, mayRetryInspection } from "../../../domain/jobs/job.ts";
-import type { JobField } from "../../../domain/jobs/job-field.ts";
-import { findAwaitedPrinter } from "../../../domain/jobs/job-rerouting.ts";
-import type { Overrun } from "../../../domain/jobs/overrun.ts";
-import type { Quote } from "../../../domain/jobs/price.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { Reservation, Resolution } from "../../../domain/jobs/reservation.ts";
-import { hasPermission, isWithinReach, reachOf } from "../../../domain/access/role-permissions.ts";
-import { findStandIns } from "../../alike-printers.ts";
-import { hasAdminRightAt } from "../../decide/jobs/delegations.ts";
-import { priceRelease } from "../../decide/jobs/payer-and-print-checks.ts";
-import type { EndedJob } from "../../job-index.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
-import { readTable } from "../../tables.ts";
+
+import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
+import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import type { Overrun } from "#domain/jobs/charges/overrun.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import { type Delegation, isDelegationActive, isShareable } from "#domain/jobs/delegation.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import { isHeld, type Job, mayRetryInspection } from "#domain/jobs/job.ts";
+import type { JobField } from "#domain/jobs/job-field.ts";
+import { findAwaitedPrinter } from "#domain/jobs/job-rerouting.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isTrustedToRelease } from "#state/access/trusted-credentials.ts";
+import { hasAdminRightAt } from "#state/decide/jobs/delegations.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { findStandIns } from "#state/release/alike-printers.ts";
+import type { EndedJob } from "#state/release/job-index.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import { findActiveUser } from "../people/people-lookup.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
-import { isTrustedToRelease } from "../../trusted-credentials.ts";
+import { emptyInScope, ifUserInScope, recordsInScope } from "../scope-rules.ts";
 
 export interface JobQueries {
   job: { input: { id: JobId }; answer: Job | undefined };

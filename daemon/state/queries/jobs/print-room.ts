@@ -1,18 +1,19 @@
 // Queries about the print room and its orders.
-import { priceOrder } from "../../order-pricing.ts";
-import { recordsInScope } from "../scope-rules.ts";
-import type { OrderId, UserId } from "../../../domain/ids.ts";
-import type { PrintRoom, PrintRoomOrder } from "../../../domain/jobs/print-room-order.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { missingCreditOf } from "../../../domain/jobs/release-step.ts";
-import { answerOrder } from "../../decide/jobs/print-room.ts";
-import { keys } from "../../keys.ts";
-import type { Offer } from "../../../domain/limits/offer.ts";
-import { listOwnPurses } from "../../purse-choice.ts";
-import type { StateReader } from "../../reader.ts";
-import { listPlacesToPay, Rehearsal } from "../../release-explanation.ts";
+
+import type { OrderId, UserId } from "#domain/ids.ts";
+import type { PrintRoom, PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { missingCreditOf } from "#domain/jobs/release-step.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { answerOrder } from "#state/decide/jobs/print-room.ts";
+import { listOwnPurses } from "#state/money/purse-choice.ts";
+import { priceOrder } from "#state/prices/order-pricing.ts";
+import { listPlacesToPay, Rehearsal } from "#state/release/release-explanation.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
+import { recordsInScope } from "../scope-rules.ts";
 
 interface OrderRefusal {
   readonly purse: Purse;

@@ -1,17 +1,17 @@
 // Queries about why a job waits for its owner, and where it can print.
-import { defined } from "../../../domain/defined.ts";
-import type { JobId, PrinterName } from "../../../domain/ids.ts";
-import { hasStrength, isHeld, type Job } from "../../../domain/jobs/job.ts";
-import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { listPrintersOfJob } from "../../decide/jobs/payer-and-print-checks.ts";
-import { findSizeQuestion } from "../../decide/jobs/size-agreement.ts";
-import { findSuggestion } from "../../decide/jobs/suggestions.ts";
-import { hasLevel, questionsFrom } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
-import { Rehearsal } from "../../release-explanation.ts";
-import type { ReleaseFindings } from "../../release-steps.ts";
-import { readRuleBook } from "../../rule-books.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
+import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { listPrintersOfJob } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { findSizeQuestion } from "#state/decide/jobs/size-agreement.ts";
+import { findSuggestion } from "#state/decide/jobs/suggestions.ts";
+import { hasLevel, questionsFrom } from "#state/feature-levels.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { Rehearsal } from "#state/release/release-explanation.ts";
+import type { ReleaseFindings } from "#state/release/release-steps.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface QuestionQueries {

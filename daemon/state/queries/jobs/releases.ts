@@ -1,15 +1,16 @@
 // Queries that tell whether a release would be allowed, and why.
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { JobId, PrinterName, QueueName, UserId } from "../../../domain/ids.ts";
-import { finishAtOnce, type LongWork, mapInSteps } from "../../../domain/long-work.ts";
-import type { Queue } from "../../../domain/printers/printing.ts";
-import { refuse } from "../../../domain/refusal.ts";
-import type { Explanation } from "../../../domain/jobs/release-step.ts";
-import { findStandIns } from "../../alike-printers.ts";
-import type { StateReader } from "../../reader.ts";
-import { type Depth, listPlacesToPay, Rehearsal } from "../../release-explanation.ts";
-import { buildTrialJob, findUsualQueue, type TrialDocument } from "../../trial-job.ts";
-import { listVisitorPrices, type VisitorPrice } from "../../visitor-prices.ts";
+
+import type { JobId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Explanation } from "#domain/jobs/release-step.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { refuse } from "#domain/refusal.ts";
+import { listVisitorPrices, type VisitorPrice } from "#state/prices/visitor-prices.ts";
+import { findStandIns } from "#state/release/alike-printers.ts";
+import { type Depth, listPlacesToPay, Rehearsal } from "#state/release/release-explanation.ts";
+import { buildTrialJob, findUsualQueue, type TrialDocument } from "#state/release/trial-job.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 
 interface PlannedReleases {

@@ -1,8 +1,8 @@
 // Queries about scanning.
-import type { UserId } from "../../../domain/ids.ts";
-import { noScanning, type Scanning } from "../../../domain/jobs/scan.ts";
-import type { ScanPreferences } from "../../../domain/jobs/scan-preferences.ts";
-import { keys } from "../../keys.ts";
+import type { UserId } from "#domain/ids.ts";
+import { noScanning, type Scanning } from "#domain/jobs/scans/scan.ts";
+import type { ScanPreferences } from "#domain/jobs/scans/scan-preferences.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
 import { ifUserInScope } from "../scope-rules.ts";
 

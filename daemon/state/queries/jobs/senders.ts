@@ -1,15 +1,15 @@
 // Queries about taught names, and about what a network address says of a sender.
-import { unknownAddress } from "../../../domain/access/network-address.ts";
-import { carriesLogins, findClientNetwork, openNetworks } from "../../../domain/access/place-networks.ts";
-import { type BrowserSession, isSessionExpired } from "../../../domain/access/session-lifetime.ts";
-import { hasLapsed, type NoticedAddress } from "../../../domain/access/shared-address.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Sender } from "../../../domain/jobs/job.ts";
-import { foldSentName, resemblesPerson, type TaughtName } from "../../../domain/jobs/taught-name.ts";
-import { isUserActive } from "../../../domain/people/user.ts";
-import { deriveFrom } from "../../kept-records.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { unknownAddress } from "#domain/access/network-address.ts";
+import { carriesLogins, findClientNetwork, openNetworks } from "#domain/access/place-networks.ts";
+import { type BrowserSession, isSessionExpired } from "#domain/access/session-lifetime.ts";
+import { hasLapsed, type NoticedAddress } from "#domain/access/shared-address.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Sender } from "#domain/jobs/job.ts";
+import { foldSentName, resemblesPerson, type TaughtName } from "#domain/jobs/taught-name.ts";
+import { isUserActive } from "#domain/people/user.ts";
+import { deriveFrom } from "#state/storage/kept-records.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { isOwnName } from "../people/name-lookup.ts";
 import type { QueryTable } from "../query-table.ts";
 import { emptyInScope, ifUserInScope, recordsInScope } from "../scope-rules.ts";

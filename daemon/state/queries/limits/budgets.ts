@@ -1,25 +1,28 @@
 // Queries about budgets, and about who pays for whom.
-import { dateAt } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Budget, BudgetStanding, ConvertibleQuota } from "../../../domain/limits/budget.ts";
-import { type BoxId, type UserId, userAccount } from "../../../domain/ids.ts";
-import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
-import { money } from "../../../domain/money/money.ts";
-import { everyActivity } from "../../../domain/people/organisational-unit.ts";
+import { dateAt } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, type UserId, userAccount } from "#domain/ids.ts";
+import type { Budget, BudgetStanding, ConvertibleQuota } from "#domain/limits/budget.ts";
 import {
   type BudgetOwner,
   isSameBudget,
   namesBudget,
   type OwnedPayerSetting,
-  payingAccount,
   type Purse,
   type PurseStanding,
+  payingAccount,
   toBudgetName,
-} from "../../../domain/limits/purse.ts";
-import { type Account, creditOf } from "../../../domain/money/account.ts";
-import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { listAccountsLabeled } from "../../account-labels.ts";
+} from "#domain/limits/purse.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import { type Account, creditOf } from "#domain/money/account.ts";
+import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
+import { money } from "#domain/money/money.ts";
+import { everyActivity } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
+import { countingAccountOf, describeShare, shareLimitOf } from "#state/limits/remaining-quota.ts";
+import { listAccountsLabeled } from "#state/money/account-labels.ts";
 import {
   budgetOf,
   budgetOfPurse,
@@ -28,29 +31,26 @@ import {
   isPayerRemoved,
   listRefillsDue,
   titleOfBudget,
-} from "../../budgets.ts";
-import { findConvertibleQuota } from "../../convertible-quota.ts";
-import { computeCurrentCredit } from "../../current-credit.ts";
-import { keys } from "../../keys.ts";
-import { listOpenBudgets, type OpenBudgets } from "../../open-budgets.ts";
+} from "#state/money/budgets.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { listOpenBudgets, type OpenBudgets } from "#state/money/open-budgets.ts";
 import {
   activityOfChoice,
+  chargesNothing,
   checkActivityChosen,
   findPresetPurse,
   isBudgetMember,
   listOwnPurses,
   type NamedAccount,
   type PurseChoice,
-  chargesNothing,
-} from "../../purse-choice.ts";
-import type { StateReader } from "../../reader.ts";
-import { countingAccountOf, describeShare, shareLimitOf } from "../../remaining-quota.ts";
-import { readTable } from "../../tables.ts";
-import { describeUsable, toRecalledAccount } from "../../usable-accounts.ts";
+} from "#state/money/purse-choice.ts";
+import { describeUsable, toRecalledAccount } from "#state/money/usable-accounts.ts";
+import { keys } from "#state/storage/keys.ts";
+import { computeQuotaLeft, planRoomOf, spendableBy } from "#state/storage/plan-room.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 import { emptyInScope, ifUserInScope } from "../scope-rules.ts";
-import { type LongWork, mapInSteps } from "../../../domain/long-work.ts";
-import { computeQuotaLeft, planRoomOf, spendableBy } from "../../plan-room.ts";
 
 export interface BudgetQueries {
   /** The departments and activities that have this name, code or title. */

@@ -1,26 +1,35 @@
 // Queries about quotas, rights and print rules.
 
-import type { GroupedPrinter, Rights } from "../../../domain/limits/access-right.ts";
-import { availableCredit } from "../../../domain/money/account.ts";
-import type { AccountId, UserId } from "../../../domain/ids.ts";
-import { outstandingAllowance } from "../../../domain/boxes/offline-allowance.ts";
-import type { RuleBook } from "../../../domain/limits/print-rule.ts";
-import { type Quota, type QuotaLine, type QuotaOwner, spanAt } from "../../../domain/limits/quota.ts";
-import { measureOf } from "../../../domain/limits/quota-usage.ts";
-import { buildGroupOverview, type GroupOverview } from "../../../domain/limits/group-overview.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import type { Reach } from "../../../domain/access/role-permissions.ts";
-import { type BlockedPeople, countBlockedPeople } from "../../blocked-people.ts";
-import { readGroupFacts } from "../../group-facts.ts";
-import { type IneffectiveRule, listIneffectiveRules, type RulesToCheck } from "../../ineffective-rules.ts";
-import { type AudienceGroups, countByDepartment, listReadiness, type Readiness } from "../../headcount.ts";
-import { keys } from "../../keys.ts";
-import { type LimitExceptions, listLimitExceptions } from "../../limit-exceptions.ts";
-import type { StateReader } from "../../reader.ts";
-import { limitsOfOwner, quotaAccountOf, quotaLimitsFor } from "../../remaining-quota.ts";
-import { readAllRights, readRightsOf } from "../../rights.ts";
-import { readRuleBook, joinRuleParts } from "../../rule-books.ts";
-import { readTable } from "../../tables.ts";
+import type { Reach } from "#domain/access/role-permissions.ts";
+import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import type { AccountId, UserId } from "#domain/ids.ts";
+import type { GroupedPrinter, Rights } from "#domain/limits/access-right.ts";
+import { buildGroupOverview, type GroupOverview } from "#domain/limits/group-overview.ts";
+import type { RuleBook } from "#domain/limits/print-rule.ts";
+import { type Quota, type QuotaLine, type QuotaOwner, spanAt } from "#domain/limits/quota.ts";
+import { measureOf } from "#domain/limits/quota-usage.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { availableCredit } from "#domain/money/account.ts";
+import {
+  type IneffectiveRule,
+  listIneffectiveRules,
+  type RulesToCheck,
+} from "#state/limits/ineffective-rules.ts";
+import { type LimitExceptions, listLimitExceptions } from "#state/limits/limit-exceptions.ts";
+import { limitsOfOwner, quotaAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import { readAllRights, readRightsOf } from "#state/limits/rights.ts";
+import { joinRuleParts, readRuleBook } from "#state/limits/rule-books.ts";
+import { type BlockedPeople, countBlockedPeople } from "#state/people/blocked-people.ts";
+import { readGroupFacts } from "#state/people/group-facts.ts";
+import {
+  type AudienceGroups,
+  countByDepartment,
+  listReadiness,
+  type Readiness,
+} from "#state/people/headcount.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
 import { withinReach } from "../scope-rules.ts";
 

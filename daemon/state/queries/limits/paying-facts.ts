@@ -1,14 +1,14 @@
 // The query for what budgets, payers and approvals of prints have stored about one person.
-import { defined } from "../../../domain/defined.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { Unit } from "../../../domain/people/organisational-unit.ts";
-import type { PrintApproval } from "../../../domain/limits/print-approval.ts";
-import type { BudgetOwner, PayerSetting } from "../../../domain/limits/purse.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { PrintApproval } from "#domain/limits/print-approval.ts";
+import type { BudgetOwner, PayerSetting } from "#domain/limits/purse.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { listUnitsManagedBy } from "#state/people/units.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
-import { listUnitsManagedBy } from "../../units.ts";
 
 /** A request for approval. It names nobody, since the other party is somebody else. */
 interface ApprovalFact extends Pick<PrintApproval, "at" | "state"> {

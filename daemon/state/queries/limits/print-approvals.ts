@@ -1,18 +1,19 @@
 // Queries about the prints that wait for somebody's approval.
-import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { JobId, PrinterName, UserId } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/jobs/job.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import type { PrintApproval } from "../../../domain/limits/print-approval.ts";
-import { withMonochrome } from "../../../domain/limits/print-rule.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { priceRelease } from "../../decide/jobs/payer-and-print-checks.ts";
-import { checkApproved, priceForApproval, isRequestOpen } from "../../decide/limits/print-approvals.ts";
-import { readNesting } from "../../groups.ts";
-import { keys } from "../../keys.ts";
-import { listApprovers, maxNotifiedApprovers, mayApprove } from "../../print-approvers.ts";
-import type { StateReader } from "../../reader.ts";
+
+import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { PrintApproval } from "#domain/limits/print-approval.ts";
+import { withMonochrome } from "#domain/limits/print-rule.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { checkApproved, isRequestOpen, priceForApproval } from "#state/decide/limits/print-approvals.ts";
+import { listApprovers, maxNotifiedApprovers, mayApprove } from "#state/limits/print-approvers.ts";
+import { readNesting } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 
 export interface OpenRequest {

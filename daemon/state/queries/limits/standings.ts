@@ -1,19 +1,20 @@
 // Queries for whether people can print now, and how many pages they have left.
-import type { UserId } from "../../../domain/ids.ts";
-import { type LongWork, mapInSteps } from "../../../domain/long-work.ts";
-import { createCaveatFinder } from "../../print-caveats.ts";
-import { PrintObstacles, type Standing } from "../../print-obstacles.ts";
+
+import type { Reach } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Caveat, NextPage } from "#domain/limits/print-terms.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { type LongWork, mapInSteps } from "#domain/long-work.ts";
+import type { PeopleSearch } from "#state/people/people-index.ts";
+import { readWholeNesting } from "#state/people/units.ts";
+import { createCaveatFinder } from "#state/release/print-caveats.ts";
+import { PrintObstacles, type Standing } from "#state/release/print-obstacles.ts";
+import { SamplePrints } from "#state/release/sample-prints.ts";
+import { SampleSite } from "#state/release/sample-site.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
-import type { PeopleSearch } from "../../people-index.ts";
-import { readWholeNesting } from "../../units.ts";
-import type { Reach } from "../../../domain/access/role-permissions.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { Caveat, NextPage } from "../../../domain/limits/print-terms.ts";
-import type { Purse } from "../../../domain/limits/purse.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
-import { SamplePrints } from "../../sample-prints.ts";
-import { SampleSite } from "../../sample-site.ts";
 import { ifUserInScope, withinReach } from "../scope-rules.ts";
 
 /** A page is absent if rights or rules allow it nowhere. `purse` and `activity` are those of the black one. */

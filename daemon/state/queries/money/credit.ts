@@ -1,26 +1,27 @@
 // Queries about credit, grants, debts, refunds and VAT.
-import { listSlices } from "../../../domain/money/copier-slice.ts";
-import { totalAmount } from "../../../domain/sum.ts";
-import { calendarOf } from "../../place-time.ts";
-import { readTable } from "../../tables.ts";
-import { ifUserInScope, recordsInScope, withinReach } from "../scope-rules.ts";
-import { creditOf, debtOf, ownMoney, type UsableAmount } from "../../../domain/money/account.ts";
-import { type Grant, listRemainingGrants } from "../../../domain/money/grant.ts";
-import type { GrantPlans } from "../../../domain/money/grant-plan.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { RefundRequest } from "../../../domain/money/refund-request.ts";
-import { findNextGrant } from "../../../domain/money/regular-grant.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { VatRule } from "../../../domain/money/vat.ts";
-import { computeCurrentCredit } from "../../current-credit.ts";
-import type { DebtorList, DebtorQuery } from "../../debtors.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { creditOf, debtOf, ownMoney, type UsableAmount } from "#domain/money/account.ts";
+import { listSlices } from "#domain/money/copier-slice.ts";
+import { type Grant, listRemainingGrants } from "#domain/money/grant.ts";
+import type { GrantPlans } from "#domain/money/grant-plan.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { RefundRequest } from "#domain/money/refund-request.ts";
+import { findNextGrant } from "#domain/money/regular-grant.ts";
+import type { VatRule } from "#domain/money/vat.ts";
+import type { User } from "#domain/people/user.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import type { DebtorList, DebtorQuery } from "#state/money/debtors.ts";
+import { describeUsable, toRecalledAccount } from "#state/money/usable-accounts.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { keys } from "#state/storage/keys.ts";
+import { spendableBy } from "#state/storage/plan-room.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
-import { spendableBy } from "../../plan-room.ts";
-import { describeUsable, toRecalledAccount } from "../../usable-accounts.ts";
-import { defined } from "../../../domain/defined.ts";
+import { ifUserInScope, recordsInScope, withinReach } from "../scope-rules.ts";
 
 export interface CreditQueries {
   "user-credit": { input: { user: UserId }; answer: PersonCredit | undefined };

@@ -1,11 +1,12 @@
 // Queries about payments on the web.
-import { emptyInScope, recordInScope, recordsInScope } from "../scope-rules.ts";
-import type { ContractName, PaymentId, UserId } from "../../../domain/ids.ts";
-import type { Payment, PaymentContract } from "../../../domain/money/payment.ts";
-import type { PaymentFinding } from "../../../domain/money/payment-finding.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+
+import type { ContractName, PaymentId, UserId } from "#domain/ids.ts";
+import type { Payment, PaymentContract } from "#domain/money/payment.ts";
+import type { PaymentFinding } from "#domain/money/payment-finding.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
+import { emptyInScope, recordInScope, recordsInScope } from "../scope-rules.ts";
 
 export interface PaymentQueries {
   "payment-contracts": { input: object; answer: readonly PaymentContract[] };

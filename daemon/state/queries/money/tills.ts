@@ -1,9 +1,9 @@
 // Queries about tills and their receipts.
-import { maySeePrinter } from "../../../domain/access/role-permissions.ts";
-import type { BoxId, TillName } from "../../../domain/ids.ts";
-import type { Till, TillState } from "../../../domain/money/till.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { maySeePrinter } from "#domain/access/role-permissions.ts";
+import type { BoxId, TillName } from "#domain/ids.ts";
+import type { Till, TillState } from "#domain/money/till.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
 
 export interface TillQueries {

@@ -1,10 +1,10 @@
 // Queries about vouchers.
-import { isSubScope } from "../../../domain/access/role-permissions.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import { type Money, money } from "../../../domain/money/money.ts";
-import type { Voucher, VoucherBatch } from "../../../domain/money/voucher.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { isSubScope } from "#domain/access/role-permissions.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { Voucher, VoucherBatch } from "#domain/money/voucher.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface VoucherQueries {

@@ -1,10 +1,11 @@
 // Queries about the sources that users are synced from: directories and imported lists.
-import { userInScope } from "./people-lookup.ts";
-import type { SourceName, UserId } from "../../../domain/ids.ts";
-import type { User } from "../../../domain/people/user.ts";
-import type { Source, SourceRun } from "../../../domain/people/user-source.ts";
-import { keys } from "../../keys.ts";
+
+import type { SourceName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Source, SourceRun } from "#domain/people/user-source.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
+import { userInScope } from "./people-lookup.ts";
 
 export interface DirectoryQueries {
   /** The directories that users are synced from, in their configured order. */

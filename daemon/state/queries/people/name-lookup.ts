@@ -1,6 +1,6 @@
 // Finds the person whom a name means. A name leads to somebody only if it can mean nobody else.
-import type { UserId } from "../../../domain/ids.ts";
-import { isGenericName, resemblesPerson } from "../../../domain/jobs/taught-name.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isGenericName, resemblesPerson } from "#domain/jobs/taught-name.ts";
 import {
   findPersonByLogin,
   findPersonByName,
@@ -9,8 +9,8 @@ import {
   maxLookupNameLength,
   normalizeLogin,
   type PeopleByName,
-} from "../../../domain/people/login.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
+} from "#domain/people/login.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
 import {
   entraDomain,
   foldEntraName,
@@ -18,10 +18,10 @@ import {
   namesComputer,
   parseAccount,
   type WindowsAccount,
-} from "../../../domain/people/windows-name.ts";
-import { hourMs } from "../../../domain/time-units.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+} from "#domain/people/windows-name.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { findActiveUser, isContestedAlias, listUsersByEmail, peopleLookups } from "./people-lookup.ts";
 import {
   hasSourceIn,

@@ -1,11 +1,11 @@
 // Look-ups and scope filters that the queries about people share.
-import { signInAddressOf } from "../../../domain/access/account-control.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { normalizeEmail, type PeopleByName } from "../../../domain/people/login.ts";
-import { isWithinReach } from "../../../domain/access/role-permissions.ts";
-import type { User } from "../../../domain/people/user.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { signInAddressOf } from "#domain/access/account-control.ts";
+import { isWithinReach } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
+import { normalizeEmail, type PeopleByName } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope } from "../query-table.ts";
 
 /** Returns the first result of `find` that is not undefined. */

@@ -1,31 +1,32 @@
 // Queries about people, their units and their activities.
-import { newCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
-import { mailboxOf } from "../../../domain/people/mailbox.ts";
-import { groupsOf } from "../../groups.ts";
-import { measureNestingGifts, type NestingGifts } from "../../nesting-gifts.ts";
+
+import type { ApprovalRule, LargeAct } from "#domain/access/approval.ts";
+import type { Reach } from "#domain/access/role-permissions.ts";
+import { newCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import type { Membership } from "#domain/people/group-nesting.ts";
+import { findPersonByLogin, normalizeEmail, normalizeLogin } from "#domain/people/login.ts";
+import { mailboxOf } from "#domain/people/mailbox.ts";
+import type { ActivityChoice, Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
+import { noActivity } from "#domain/people/organisational-unit.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { listChoices, type SearchableChoice } from "#state/money/activities.ts";
+import { measureNestingGifts, type NestingGifts } from "#state/money/nesting-gifts.ts";
+import { findPurseOutsideActivities } from "#state/money/purse-choice.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import type { PeopleQuery } from "#state/people/people-index.ts";
+import type { UnitName } from "#state/people/unit-labels.ts";
+import { findStoredUnit, findUnit, listUnits, readWholeNesting } from "#state/people/units.ts";
+import { hasRoomForVisit } from "#state/people/visit-room.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import type { SortPosition } from "#state/storage/sorted-index.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
 import { ifUserInScope, withinReach } from "../scope-rules.ts";
-import type { ApprovalRule, LargeAct } from "../../../domain/access/approval.ts";
-import type { Membership } from "../../../domain/people/group-nesting.ts";
-import type { UserId } from "../../../domain/ids.ts";
-import { findPersonByLogin, normalizeEmail, normalizeLogin } from "../../../domain/people/login.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
-import type { ActivityChoice, Unit, UnitKind, UnitView } from "../../../domain/people/organisational-unit.ts";
-import type { Reach } from "../../../domain/access/role-permissions.ts";
-import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { listChoices, type SearchableChoice } from "../../activities.ts";
-import { noActivity } from "../../../domain/people/organisational-unit.ts";
-import { findPurseOutsideActivities } from "../../purse-choice.ts";
-import { keys } from "../../keys.ts";
-import { hasRoomForVisit } from "../../visit-room.ts";
-import type { PeopleQuery } from "../../people-index.ts";
-import type { StateReader } from "../../reader.ts";
-import type { SortPosition } from "../../sorted-index.ts";
 import { findTypedName, matchSentName, type NameMatch } from "./name-lookup.ts";
 import { listUsersByEmail, peopleLookups, userInScope, usersInScope } from "./people-lookup.ts";
-import type { QueryOf, QueryTable } from "../query-table.ts";
-import { findStoredUnit, findUnit, listUnits, readWholeNesting } from "../../units.ts";
-import type { UnitName } from "../../unit-labels.ts";
 
 export interface PeopleQueries {
   user: { input: { id: UserId }; answer: User | undefined };

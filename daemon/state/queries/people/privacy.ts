@@ -1,9 +1,10 @@
 // Queries about how long personal data is kept, and about users whose data was erased.
-import { emptyInScope } from "../scope-rules.ts";
-import type { Erasure } from "../../../domain/people/erasure.ts";
-import { defaultRetention, type Retention } from "../../../domain/people/personal-data-retention.ts";
-import { keys } from "../../keys.ts";
+
+import type { Erasure } from "#domain/people/erasure.ts";
+import { defaultRetention, type Retention } from "#domain/people/personal-data-retention.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
+import { emptyInScope } from "../scope-rules.ts";
 
 export interface PrivacyQueries {
   retention: { input: object; answer: Retention };

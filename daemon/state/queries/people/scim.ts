@@ -1,7 +1,7 @@
 // Queries about what was pushed by SCIM.
-import type { Actor } from "../../../domain/access/actor.ts";
-import { actorOfKey } from "../../../domain/access/api-key.ts";
-import type { SourceName } from "../../../domain/ids.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { actorOfKey } from "#domain/access/api-key.ts";
+import type { SourceName } from "#domain/ids.ts";
 import type {
   ScimAddress,
   ScimChanges,
@@ -9,11 +9,11 @@ import type {
   ScimResource,
   ScimToken,
   ScimType,
-} from "../../../domain/people/scim.ts";
-import { findOperator } from "../../decide/access/limited-operators.ts";
-import { keys } from "../../keys.ts";
-import { findActingKey } from "../../people-behind.ts";
-import type { StateReader } from "../../reader.ts";
+} from "#domain/people/scim.ts";
+import { findOperator } from "#state/decide/access/limited-operators.ts";
+import { findActingKey } from "#state/people/people-behind.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 
 type OfSource = { source: SourceName };

@@ -1,7 +1,7 @@
 // Says whose accounts are in the domain that a name carries.
-import { signInAddressOf } from "../../../domain/access/account-control.ts";
-import { normalizeLogin } from "../../../domain/people/login.ts";
-import type { User } from "../../../domain/people/user.ts";
+import { signInAddressOf } from "#domain/access/account-control.ts";
+import { normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
 import {
   entraDomain,
   hasNetbiosDomain,
@@ -9,9 +9,9 @@ import {
   listAccounts,
   parseAccount,
   type WindowsAccount,
-} from "../../../domain/people/windows-name.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+} from "#domain/people/windows-name.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 
 const includesDomain = (domains: readonly string[], domain: string): boolean =>
   domains.some((each) => normalizeLogin(each) === normalizeLogin(domain));

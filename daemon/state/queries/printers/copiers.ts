@@ -1,47 +1,48 @@
 // Queries about copiers, and what a person may do and pays there.
-import { sumOfferedSlices } from "../../../domain/limits/offered-pages.ts";
-import { type Purse, toPurseField } from "../../../domain/limits/purse.ts";
+
+import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, type CopierName, type UserId, userAccount } from "#domain/ids.ts";
+import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
+import { addToTally, type SizeClass, type Tally } from "#domain/jobs/document.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import { sumOfferedSlices } from "#domain/limits/offered-pages.ts";
+import { type Purse, toPurseField } from "#domain/limits/purse.ts";
+import type { QuotaUnit } from "#domain/limits/quota.ts";
+import { spendableCredit } from "#domain/money/account.ts";
+import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
+import type { Money } from "#domain/money/money.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import {
+  type Copier,
+  type CopierFunction,
+  type CopierPrices,
+  type CopierService,
+  type CopierTerms,
+  copierFunctions,
+  countedSizes,
+} from "#domain/printers/copier.ts";
+import { type CopyCheck, isCopierOpenAt, judgeCopies } from "#state/decide/printers/copier-rules.ts";
+import { copyRecallsFrom, hasLevel } from "#state/feature-levels.ts";
+import { computeOfferRoom, listOfferCounters } from "#state/limits/offering-quotas.ts";
+import { countingAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import { toRecalledAccount } from "#state/money/usable-accounts.ts";
 import {
   copierNamed,
   machineOf,
   mayScan,
   mayUseCopierFunction,
-  priceCopies,
   type PricedCopies,
-} from "../../copy-pricing.ts";
-import { pricesAtMachine } from "../../pricing.ts";
-import { imagineVisitor } from "../../visitor-prices.ts";
+  priceCopies,
+} from "#state/prices/copy-pricing.ts";
+import { extendCopierTerms } from "#state/prices/planned-copies.ts";
+import { pricesAtMachine } from "#state/prices/pricing.ts";
+import { imagineVisitor } from "#state/prices/visitor-prices.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { describePurse } from "../limits/budgets.ts";
-import { ifUserInScope } from "../scope-rules.ts";
-import { spendableCredit } from "../../../domain/money/account.ts";
-import {
-  type Copier,
-  type CopierFunction,
-  copierFunctions,
-  type CopierPrices,
-  type CopierService,
-  type CopierTerms,
-  countedSizes,
-} from "../../../domain/printers/copier.ts";
-import { defined } from "../../../domain/defined.ts";
-import { addToTally, type SizeClass, type Tally } from "../../../domain/jobs/document.ts";
-import { type BoxId, type CopierName, type UserId, userAccount } from "../../../domain/ids.ts";
-import type { Offer } from "../../../domain/limits/offer.ts";
-import type { QuotaUnit } from "../../../domain/limits/quota.ts";
-import { outstandingAllowance } from "../../../domain/boxes/offline-allowance.ts";
-import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
-import type { Money } from "../../../domain/money/money.ts";
-import { quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
-import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { type CopyCheck, isCopierOpenAt, judgeCopies } from "../../decide/printers/copier-rules.ts";
-import { computeOfferRoom, listOfferCounters } from "../../offering-quotas.ts";
-import { copyRecallsFrom, hasLevel } from "../../feature-levels.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
-import { countingAccountOf, quotaLimitsFor } from "../../remaining-quota.ts";
-import { toRecalledAccount } from "../../usable-accounts.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
-import { extendCopierTerms } from "../../planned-copies.ts";
+import { ifUserInScope } from "../scope-rules.ts";
 
 interface ScanPrice {
   readonly price: Money;

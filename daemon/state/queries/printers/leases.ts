@@ -1,12 +1,13 @@
 // Queries about leases.
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { Period } from "../../../domain/calendar.ts";
-import { type Lease, listMachines } from "../../../domain/printers/lease.ts";
-import { keys } from "../../keys.ts";
-import { findLeasedDevice, type LeasedDevice } from "../../leased-device.ts";
-import type { StateReader } from "../../reader.ts";
-import { isCopierInScope } from "./copiers.ts";
+
+import type { Period } from "#domain/calendar.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { type Lease, listMachines } from "#domain/printers/lease.ts";
+import { findLeasedDevice, type LeasedDevice } from "#state/leased-device.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope, QueryTable } from "../query-table.ts";
+import { isCopierInScope } from "./copiers.ts";
 
 export interface MachineOfLease {
   /** The name that its readings carry. */

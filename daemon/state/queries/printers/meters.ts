@@ -1,7 +1,7 @@
 // Queries about the devices whose meters are read.
-import type { PrinterName } from "../../../domain/ids.ts";
-import type { MeterRecord } from "../../../domain/printers/toner-forecast.ts";
-import { keys } from "../../keys.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { MeterRecord } from "#domain/printers/toner-forecast.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface MeterQueries {

@@ -1,13 +1,14 @@
 // Queries about printers, queues and prices.
-import { withPrintersInScope } from "../scope-rules.ts";
-import type { AlertDevice, OpenAlert } from "../../../domain/reports/alert.ts";
-import type { BoxId, PriceName, PrinterName, QueueName } from "../../../domain/ids.ts";
-import type { PriceProfile } from "../../../domain/jobs/price.ts";
-import type { Printer, Queue } from "../../../domain/printers/printing.ts";
-import { mayChangePrinter, maySeePrinter } from "../../../domain/access/role-permissions.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+
+import { mayChangePrinter, maySeePrinter } from "#domain/access/role-permissions.ts";
+import type { BoxId, PriceName, PrinterName, QueueName } from "#domain/ids.ts";
+import type { PriceProfile } from "#domain/jobs/charges/price.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import type { AlertDevice, OpenAlert } from "#domain/reports/alert.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope, QueryTable } from "../query-table.ts";
+import { withPrintersInScope } from "../scope-rules.ts";
 
 export interface PrinterQueries {
   printer: { input: { printer: PrinterName }; answer: Printer | undefined };

@@ -1,10 +1,11 @@
 // Queries about terminals, their screens and their card readers.
-import { withPrintersInScope } from "../scope-rules.ts";
-import type { TerminalName } from "../../../domain/ids.ts";
-import type { Terminal, TerminalScreen } from "../../../domain/printers/printing.ts";
-import type { ReaderProfiles } from "../../../domain/printers/reader-profile.ts";
-import { keys } from "../../keys.ts";
+
+import type { TerminalName } from "#domain/ids.ts";
+import type { Terminal, TerminalScreen } from "#domain/printers/printing.ts";
+import type { ReaderProfiles } from "#domain/printers/reader-profile.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
+import { withPrintersInScope } from "../scope-rules.ts";
 
 export interface TerminalQueries {
   terminal: { input: { terminal: TerminalName }; answer: Terminal | undefined };

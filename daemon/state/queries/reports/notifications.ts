@@ -1,8 +1,6 @@
 // Queries about notifications and incidents.
-import type { StateReader } from "../../reader.ts";
-import { readTable } from "../../tables.ts";
-import { emptyInScope, ifUserInScope } from "../scope-rules.ts";
-import type { UserId } from "../../../domain/ids.ts";
+
+import type { UserId } from "#domain/ids.ts";
 import {
   type Incident,
   isMailClaimable,
@@ -10,11 +8,14 @@ import {
   type MailOrder,
   type MailWay,
   mailOrdersPerClaim,
-} from "../../../domain/reports/mail-queue.ts";
-import type { PushAddress } from "../../../domain/reports/push-address.ts";
-import type { Message, NoticeDefaults } from "../../../domain/reports/user-notification.ts";
-import { keys } from "../../keys.ts";
+} from "#domain/reports/mail-queue.ts";
+import type { PushAddress } from "#domain/reports/push-address.ts";
+import type { Message, NoticeDefaults } from "#domain/reports/user-notification.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { readTable } from "#state/storage/tables.ts";
 import type { QueryTable } from "../query-table.ts";
+import { emptyInScope, ifUserInScope } from "../scope-rules.ts";
 
 export interface NotificationQueries {
   /** One user's messages, oldest first. Messages that need confirmation stay until they are confirmed. */

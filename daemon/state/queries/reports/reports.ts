@@ -1,10 +1,10 @@
 // Queries about reports.
-import { isSubScope } from "../../../domain/access/role-permissions.ts";
-import type { SavedBookkeeping } from "../../../domain/money/bookkeeping.ts";
-import { previousMonth } from "../../../domain/money/closed-month.ts";
-import type { ReportMail } from "../../../domain/reports/report-mail.ts";
-import { keys } from "../../keys.ts";
-import type { StateReader } from "../../reader.ts";
+import { isSubScope } from "#domain/access/role-permissions.ts";
+import type { SavedBookkeeping } from "#domain/money/bookkeeping.ts";
+import { previousMonth } from "#domain/money/closed-month.ts";
+import type { ReportMail } from "#domain/reports/report-mail.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface ReportQueries {

@@ -1,6 +1,6 @@
 // Recipes for the routes of copiers, coin acceptors and card readers.
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { until } from "../../../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 import { Caller, type ShortName } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";

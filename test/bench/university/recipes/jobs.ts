@@ -1,7 +1,8 @@
 // Recipes for the routes of jobs, orders, scans and the touch screen.
 import { randomUUID } from "node:crypto";
-import { onePagePdf } from "../../one-page.ts";
+import { onePagePdf } from "#test/bench/one-page.ts";
 import type { Campus } from "../campus.ts";
+import { ownComputer } from "../campus.ts";
 import { listRules } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";
 import {
@@ -30,14 +31,13 @@ import {
   printRoom,
   scanOrder,
   sendJob,
-  sendSpecialJob,
   sendLockedJob,
+  sendSpecialJob,
   waitForScreen,
   waitUntilPrinted,
   waitUntilScanned,
   waitUntilStopped,
 } from "./props.ts";
-import { ownComputer } from "../campus.ts";
 import { waitingJob } from "./reads.ts";
 
 const printer = printerOf(0);

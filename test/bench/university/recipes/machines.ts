@@ -1,10 +1,10 @@
 // Recipes for the routes that need a printer, copier or scanner on the network. Each is simulated on loopback.
-import { sendScan } from "../../../../daemon/demo/scanner.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { printJob, until } from "../../../e2e/box-process.ts";
-import { startCopier } from "../../../fakes/copier.ts";
-import { startModule } from "../../../fakes/io-module.ts";
-import { onePagePdf } from "../../one-page.ts";
+import { sendScan } from "#demo/scanner.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { onePagePdf } from "#test/bench/one-page.ts";
+import { printJob, until } from "#test/e2e/support/box-process.ts";
+import { startCopier } from "#test/fakes/copiers/copier.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { busiest, password, terminalOf } from "../size.ts";

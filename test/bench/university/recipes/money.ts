@@ -1,7 +1,7 @@
 // Recipes for the routes that move money, and for quotas, budgets, rights and rules.
-import { deliverNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import { maxVouchersPerBatch } from "../../../../daemon/domain/money/voucher.ts";
-import { until } from "../../../e2e/box-process.ts";
+import { deliverNotification } from "#demo/payments/provider-server.ts";
+import { maxVouchersPerBatch } from "#domain/money/voucher.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 import { type Campus, signIn } from "../campus.ts";
 import { dayOf, listRules } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";

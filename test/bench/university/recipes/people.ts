@@ -1,7 +1,7 @@
 // Recipes for the routes that change people, their cards and units, and for imports.
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { until } from "../../../e2e/box-process.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf, listPeople } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";

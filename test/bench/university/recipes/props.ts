@@ -1,20 +1,16 @@
 // Makes the records that several recipes need: a person, a job, a scan, a payment.
-import {
-  startStripe,
-  stripeKey,
-  stripeWebhookSecret,
-} from "../../../../daemon/demo/payments/stripe-server.ts";
-import { attribute, numberOf } from "../../../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp-protocol/message.ts";
-import { type IppAnswer, type IppRequest, sendIpp } from "../../../daemon/ipp/ipp-client.ts";
-import { onePagePdf } from "../../one-page.ts";
-import { sameCardMs } from "../../../../daemon/terminals/states-and-timeouts.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
-import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
-import { scannedPage } from "../../../fakes/scanned-page.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import { attribute, numberOf } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { sameCardMs } from "#terminals/states-and-timeouts.ts";
+import { onePagePdf } from "#test/bench/one-page.ts";
+import { type IppAnswer, type IppRequest, sendIpp } from "#test/daemon/ipp/ipp-client.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
 import { type Answer, Caller } from "../caller.ts";
 import { type Campus, signIn } from "../campus.ts";
 import { sendJobs } from "../furnish.ts";

@@ -1,7 +1,7 @@
 // Recipes for the reading routes that name a record which has to be made or looked up first.
 import { randomUUID } from "node:crypto";
-import { drawCrestPng } from "../../../../daemon/demo/crest.ts";
-import { until } from "../../../e2e/box-process.ts";
+import { drawCrestPng } from "#demo/crest.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 import type { Answer } from "../caller.ts";
 import { dayOf, historyDays } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";

@@ -1,7 +1,7 @@
 // Recipes for the routes that set up printers, terminals, reports, backups and the box itself.
 import { join } from "node:path";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { until } from "../../../e2e/box-process.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/e2e/support/box-process.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, Recipes } from "../recipe.ts";
 import { countTo, password, printerOf, queue } from "../size.ts";

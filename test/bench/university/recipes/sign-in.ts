@@ -1,7 +1,7 @@
 // Recipes for the routes of passwords, second factors, sessions and keys.
-import { fromBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { FakeAuthenticator } from "../../../fakes/authenticator.ts";
+import { fromBase32, totpCodeAt, totpPeriodAt } from "#features/sign-in/totp.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { FakeAuthenticator } from "#test/fakes/sign-in/authenticator.ts";
 import type { Caller } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";

@@ -1,14 +1,9 @@
 // Tests which changes let one person act as another, and for how long that counts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  gainsRole,
-  gainsSignInMeans,
-  listRecent,
-  withRecent,
-} from "../../../../daemon/domain/access/account-control.ts";
-import { weekMs } from "../../../../daemon/domain/time-units.ts";
-import { amelie, directory } from "../../state/school.ts";
+import { gainsRole, gainsSignInMeans, listRecent, withRecent } from "#domain/access/account-control.ts";
+import { weekMs } from "#domain/time-units.ts";
+import { amelie, directory } from "#test/daemon/state/school.ts";
 import { buildUser } from "../people/user-builder.ts";
 
 test("an act counts for exactly a week, and an older act does not shorten that", () => {

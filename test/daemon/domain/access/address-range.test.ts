@@ -1,7 +1,7 @@
 // Tests the reading of IP addresses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseAddressRange } from "../../../../daemon/domain/access/address-range.ts";
+import { parseAddressRange } from "#domain/access/address-range.ts";
 
 test("an IPv4 address equals its form within IPv6, and a malformed one is refused", () => {
   for (const address of ["0.0.0.0", "10.20.0.7", "255.255.255.255"])

@@ -7,9 +7,9 @@ import {
   releasingFor,
   uniteRights,
   withRolesOpenedBy,
-} from "../../../../daemon/domain/access/credential-trust.ts";
-import type { SetterRights } from "../../../../daemon/domain/people/user.ts";
-import { owner } from "../../state/school.ts";
+} from "#domain/access/credential-trust.ts";
+import type { SetterRights } from "#domain/people/user.ts";
+import { owner } from "#test/daemon/state/school.ts";
 import { buildUser } from "../people/user-builder.ts";
 
 const north: SetterRights = { givesRolesIn: { sites: ["north"], departments: ["maths"] } };

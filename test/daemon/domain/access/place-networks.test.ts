@@ -1,12 +1,8 @@
 // Tests which network an address belongs to, and which networks and public addresses are refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  checkNetworks,
-  findClientNetwork,
-  type NamedNetwork,
-} from "../../../../daemon/domain/access/place-networks.ts";
-import { parsePublicAddress } from "../../../../daemon/domain/boxes/public-address.ts";
+import { checkNetworks, findClientNetwork, type NamedNetwork } from "#domain/access/place-networks.ts";
+import { parsePublicAddress } from "#domain/boxes/public-address.ts";
 
 const network = (name: string, ...ranges: string[]): NamedNetwork => ({
   name,

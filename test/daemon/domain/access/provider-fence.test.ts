@@ -1,8 +1,8 @@
 // Tests who counts as being from outside a sign-in service's domain.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { IdentityProvider } from "../../../../daemon/domain/access/identity-provider.ts";
-import { findOutsiderSign } from "../../../../daemon/domain/access/provider-fence.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { findOutsiderSign } from "#domain/access/provider-fence.ts";
 
 const tenant = "11111111-2222-3333-4444-555555555555";
 const otherTenant = "9188040d-6c67-4c5b-b112-36a304b66dad";

@@ -1,9 +1,9 @@
 // Tests whom a sign-in service may sign in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { IdentityProvider } from "../../../../daemon/domain/access/identity-provider.ts";
-import { maySignInAt } from "../../../../daemon/domain/access/provider-trust.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { maySignInAt } from "#domain/access/provider-trust.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { buildUser } from "../people/user-builder.ts";
 
 test("a user with a role needs a trusted service that finds them by a name set with enough rights", () => {

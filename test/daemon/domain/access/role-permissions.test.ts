@@ -10,7 +10,7 @@ import {
   permissionsOf,
   reachOf,
   scopesGrantPermission,
-} from "../../../../daemon/domain/access/role-permissions.ts";
+} from "#domain/access/role-permissions.ts";
 import { buildUser } from "../people/user-builder.ts";
 
 const scope = { sites: ["north"], departments: ["maths"] };

@@ -1,13 +1,13 @@
-// Tests which effects need a fresh proof or a second administrator.
+// Tests which effects need re-authentication or a second administrator.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkSafeguards } from "../../../../daemon/domain/access/safeguards.ts";
-import type { SourceName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { amelie, directory } from "../../state/school.ts";
+import { checkSafeguards } from "#domain/access/safeguards.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import { amelie, directory } from "#test/daemon/state/school.ts";
 
-test("without a fresh proof a browser moves at most 50, and a transfer counts once", () => {
+test("without re-authentication a browser moves at most 50, and a transfer counts once", () => {
   for (const effects of [[{ moved: 500_000 }], [{ moved: 500_000 }, { moved: -500_000 }]])
     assert.equal(checkSafeguards({ lacksProof: true }, effects), undefined);
   for (const effects of [[{ moved: -500_001 }], [{ moved: 500_000 }, { given: 1 }]])

@@ -7,7 +7,7 @@ import {
   maySendSecret,
   maySendSourceSecret,
   webDestination,
-} from "../../../../daemon/domain/access/secret-destination.ts";
+} from "#domain/access/secret-destination.ts";
 
 test("a web secret stays with its host and path, and never loses its encryption", () => {
   for (const [before, after, isKept] of [

@@ -1,7 +1,7 @@
 // Tests the reminder of an application secret's last day.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeSecretEnd } from "../../../../daemon/domain/access/secret-expiry.ts";
+import { judgeSecretEnd } from "#domain/access/secret-expiry.ts";
 
 test("the reminder begins thirty days before a secret expires and is urgent from seven days before", () => {
   for (const [today, isUrgent] of [

@@ -1,13 +1,9 @@
 // Tests how long a browser's session lasts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type BrowserSession,
-  isSessionExpired,
-  mayChoosePassword,
-} from "../../../../daemon/domain/access/session-lifetime.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { amelie } from "../../state/school.ts";
+import { type BrowserSession, isSessionExpired, mayChoosePassword } from "#domain/access/session-lifetime.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { amelie } from "#test/daemon/state/school.ts";
 import { buildUser } from "../people/user-builder.ts";
 
 const session: BrowserSession = { id: "hash", user: amelie, createdAt: 0, seenAt: 0, address: "", agent: "" };

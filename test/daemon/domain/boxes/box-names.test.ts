@@ -1,8 +1,9 @@
 // Tests that boxes are told apart by name, and that a name which fits two finds neither.
-import { findNamedBox, withDistinctNames, withOwnName } from "../../../../daemon/domain/boxes/box-names.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { findNamedBox, withDistinctNames, withOwnName } from "#domain/boxes/box-names.ts";
+import { isRefusal } from "#domain/refusal.ts";
 
 const boxes = withDistinctNames([
   { id: "id-aaaa", name: "quoin", role: "voter" },

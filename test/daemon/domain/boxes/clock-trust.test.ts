@@ -9,8 +9,8 @@ import {
   isClockInDoubt,
   judgeClock,
   mayJudgeAge,
-} from "../../../../daemon/domain/boxes/clock-trust.ts";
-import { fc } from "../../../runner/properties.ts";
+} from "#domain/boxes/clock-trust.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const day = 24 * 60 * 60_000;
 const noon = Date.UTC(2026, 10, 26, 12);

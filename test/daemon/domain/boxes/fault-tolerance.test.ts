@@ -1,8 +1,8 @@
 // Tests that a box claims "one voter may fail" only while the other voters reach each other.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
-import { judgeFaultTolerance, refuseNeededVoter } from "../../../../daemon/domain/boxes/fault-tolerance.ts";
+import { judgeFaultTolerance, refuseNeededVoter } from "#domain/boxes/fault-tolerance.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 /** Each voter is a letter, and has the letters of those that it reaches. */
 const judge = (reaches: Record<string, string | undefined>, voters = 3, inEtcd = voters) =>

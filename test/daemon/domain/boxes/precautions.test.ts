@@ -1,12 +1,8 @@
 // Tests what is proposed to the owner of two or more boxes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type PlacedBox,
-  type PrecautionFacts,
-  proposePrecautions,
-} from "../../../../daemon/domain/boxes/precautions.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { type PlacedBox, type PrecautionFacts, proposePrecautions } from "#domain/boxes/precautions.ts";
+import type { BoxId } from "#domain/ids.ts";
 
 const at = (site: string, name: string, more: Partial<PlacedBox> = {}): PlacedBox => ({
   id: `id-${name}` as BoxId,

@@ -10,7 +10,7 @@ import {
   type PackedFacts,
   plainTicket,
   withPagesOnSide,
-} from "../../../../daemon/domain/jobs/document.ts";
+} from "#domain/jobs/document.ts";
 
 const facts = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "any" });
 

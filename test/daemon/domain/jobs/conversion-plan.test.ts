@@ -1,13 +1,9 @@
 // Tests the choice between sending, converting and refusing a document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type ConversionEngine,
-  type ConversionSpec,
-  planPrint,
-} from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { type PackedFacts, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import { type ConversionEngine, type ConversionSpec, planPrint } from "#domain/jobs/conversion-plan.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 
 const pages = (word: string, more: Partial<PackedFacts> = {}): PackedFacts => ({
   pages: word,

@@ -1,9 +1,9 @@
 // Tests when and what a delegate may release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isDelegationActive, isShareable } from "../../../../daemon/domain/jobs/delegation.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { amelie } from "../../state/school.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isDelegationActive, isShareable } from "#domain/jobs/delegation.ts";
+import { amelie } from "#test/daemon/state/school.ts";
 
 test("a delegation holds until the millisecond before its end", () => {
   const delegation = { from: amelie, to: "u-bruno" as UserId, createdAt: 0, endsAt: 100 };

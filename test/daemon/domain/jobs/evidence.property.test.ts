@@ -2,8 +2,8 @@
 // wherever the job stops.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { fc } from "../../../runner/properties.ts";
+import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { fc } from "#test/runner/properties.ts";
 
 test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", () => {
   fc.assert(

@@ -1,8 +1,8 @@
 // Tests the periods of job-hold-until, hour by hour.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type HoldPeriod, holdPeriods, isInHoldPeriod } from "../../../../daemon/domain/jobs/hold-until.ts";
-import { localHourAndWeekday } from "../../../../daemon/runtime/clock.ts";
+import { type HoldPeriod, holdPeriods, isInHoldPeriod } from "#domain/jobs/hold-until.ts";
+import { localHourAndWeekday } from "#runtime/clock.ts";
 
 test("each IPP job-hold-until period has fixed hours, such as 18:00 to midnight for evening and 22:00 to 06:00 for night", () => {
   const of = (period: HoldPeriod, weekday = 3): string =>

@@ -1,7 +1,7 @@
 // Tests where a person's scans go when the site uses home folders.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findScanFolder, isScanPath } from "../../../../daemon/domain/jobs/scan.ts";
+import { findScanFolder, isScanPath } from "#domain/jobs/scans/scan.ts";
 
 const folder = { path: "{home}/Scans", servers: ["pupils", "staff.school.example"] };
 const find = (homeFolder: string): unknown => findScanFolder(folder, { login: "ada", homeFolder });

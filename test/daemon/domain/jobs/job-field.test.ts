@@ -1,12 +1,8 @@
 // Tests the extra fields that people fill in on jobs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  checkJobFieldValues,
-  findMissingJobField,
-  withJobFieldValues,
-} from "../../../../daemon/domain/jobs/job-field.ts";
-import { badInput, notFound } from "../../../../daemon/domain/refusal.ts";
+import { checkJobFieldValues, findMissingJobField, withJobFieldValues } from "#domain/jobs/job-field.ts";
+import { badInput, notFound } from "#domain/refusal.ts";
 
 const room = { name: "room", title: "Room", choices: ["A", "B"] };
 const order = { name: "order", title: "Order", required: true };

@@ -1,9 +1,9 @@
 // Tests what keeps a job from being sent to another printer without its owner.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { findChangedTerms, findJobObstacle } from "../../../../daemon/domain/jobs/job-rerouting.ts";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { findChangedTerms, findJobObstacle } from "#domain/jobs/job-rerouting.ts";
 
 const buildJob = (fields: object): Job => ({ ticket: {}, ...fields }) as Job;
 const buildQuote = (...becomes: string[]): Quote => ({ ruled: { becomes } }) as unknown as Quote;

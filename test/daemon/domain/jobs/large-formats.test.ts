@@ -1,34 +1,29 @@
 // Tests the paper and the price of posters, banners and other odd sizes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { fc } from "../../../runner/properties.ts";
-import { planPrint, type PrintPlan } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { nameCustomSize } from "../../../../daemon/domain/jobs/custom-sizes.ts";
-import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
-import { type Millimetres, toPoints } from "../../../../daemon/domain/jobs/paper-size.ts";
-import {
-  type PackedFacts,
-  packFacts,
-  plainTicket,
-  type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
-import { pricedSizes } from "../../../../daemon/domain/jobs/size-price.ts";
-import { chooseOfferedSides, toPrintSequence } from "../../../../daemon/domain/limits/offered-pages.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { PriceName } from "../../../../daemon/domain/ids.ts";
-import { collection, group, integer, keyword, range } from "../../../../daemon/ipp-protocol/build.ts";
-import { type Attribute, tags } from "../../../../daemon/ipp-protocol/message.ts";
+import type { PriceName } from "#domain/ids.ts";
 import {
   quoteCheapestImpressions,
   quoteDocument,
   quoteFirstImpressions,
   rebaseScheduledPrices,
   type UserPrices,
-} from "../../../../daemon/domain/jobs/price.ts";
-import { ticketAttributes } from "../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
-import { readAnnouncedCapabilities } from "../../../../daemon/printing/printers/drivers/ipp-messages.ts";
-import { paperNames } from "../../../../daemon/words/size-prices.ts";
+} from "#domain/jobs/charges/price.ts";
+import { pricedSizes } from "#domain/jobs/charges/size-price.ts";
+import { type PrintPlan, planPrint } from "#domain/jobs/conversion-plan.ts";
+import { type PackedFacts, packFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { nameCustomSize } from "#domain/jobs/paper/custom-sizes.ts";
+import { OddSizes } from "#domain/jobs/paper/odd-sizes.ts";
+import { type Millimetres, toPoints } from "#domain/jobs/paper/paper-size.ts";
+import { chooseOfferedSides, toPrintSequence } from "#domain/limits/offered-pages.ts";
+import { money } from "#domain/money/money.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { collection, group, integer, keyword, range } from "#ipp-protocol/build.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { ticketAttributes } from "#printing/printers/drivers/ipp/ipp-job-attributes.ts";
+import { readAnnouncedCapabilities } from "#printing/printers/drivers/ipp/ipp-messages.ts";
+import { fc } from "#test/runner/properties.ts";
+import { paperNames } from "#words/money/size-prices.ts";
 
 function documentOf(...all: readonly Millimetres[]): PackedFacts {
   const sizes = new OddSizes();

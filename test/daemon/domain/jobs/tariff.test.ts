@@ -1,18 +1,18 @@
 // Tests price profiles that have a price for each size, colour and side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PriceName } from "../../../../daemon/domain/ids.ts";
-import { packCounts, plainTicket, type Tally } from "../../../../daemon/domain/jobs/document.ts";
-import type { SizeClass } from "../../../../daemon/domain/jobs/paper-size.ts";
+import type { PriceName } from "#domain/ids.ts";
 import {
   quoteCheapestImpressions,
   quoteCopies,
   quoteDocument,
   type UserPrices,
-} from "../../../../daemon/domain/jobs/price.ts";
-import { listTariffKeys } from "../../../../daemon/domain/jobs/size-price.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { fc } from "../../../runner/properties.ts";
+} from "#domain/jobs/charges/price.ts";
+import { listTariffKeys } from "#domain/jobs/charges/size-price.ts";
+import { packCounts, plainTicket, type Tally } from "#domain/jobs/document.ts";
+import type { SizeClass } from "#domain/jobs/paper/paper-size.ts";
+import { money } from "#domain/money/money.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const factsOf = (sides: Tally) => ({ pages: packCounts(sides), copiesInside: 1, engine: "" });
 const twoSided = { ...plainTicket, sides: "two-sided-long-edge" } as const;

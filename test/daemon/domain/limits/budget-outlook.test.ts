@@ -1,9 +1,9 @@
 // Tests the forecast of whether a budget lasts the year.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { schoolCalendar } from "../../../../daemon/domain/calendar.ts";
-import { describeBudgetYear, judgeBudget } from "../../../../daemon/domain/limits/budget-outlook.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { schoolCalendar } from "#domain/calendar.ts";
+import { describeBudgetYear, judgeBudget } from "#domain/limits/budget-outlook.ts";
+import { money } from "#domain/money/money.ts";
 
 test("a budget is said to last only at both the year's pace and the recent one", () => {
   const days = describeBudgetYear("2027-01-31", schoolCalendar);

@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  listRefillSteps,
   type BudgetAccount,
+  listRefillSteps,
   postAllocation,
   type Refill,
   warningLevelOf,
-} from "../../../../daemon/domain/limits/budget.ts";
-import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
-import { openAccount } from "../../../../daemon/domain/money/account.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import { owner } from "../../state/school.ts";
+} from "#domain/limits/budget.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { owner } from "#test/daemon/state/school.ts";
+import { testStart } from "#test/fakes/clock.ts";
 
 const account: BudgetAccount = { ...openAccount(budgetAccount(owner), true), balance: money(30) };
 const monthly: Refill = { way: "add", amount: money(100), span: "month", zone: "UTC" };

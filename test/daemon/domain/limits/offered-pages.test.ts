@@ -1,17 +1,13 @@
 // Compares the choice of offered sides with a plain walk over the sides, on random documents and quotas.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { packFacts, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import type { PriceName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  chooseOfferedSides,
-  reservedRoomOf,
-  toPrintSequence,
-} from "../../../../daemon/domain/limits/offered-pages.ts";
-import type { OfferRoom } from "../../../../daemon/domain/limits/offer.ts";
-import { mapUse, measures, noUse, type QuotaUse } from "../../../../daemon/domain/limits/quota-usage.ts";
-import { fc } from "../../../runner/properties.ts";
+import type { PriceName } from "#domain/ids.ts";
+import { packFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { OfferRoom } from "#domain/limits/offer.ts";
+import { chooseOfferedSides, reservedRoomOf, toPrintSequence } from "#domain/limits/offered-pages.ts";
+import { mapUse, measures, noUse, type QuotaUse } from "#domain/limits/quota-usage.ts";
+import { money } from "#domain/money/money.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const prices = { name: "p" as PriceName, mono: money(500), color: money(2000), sheet: money(100), sizes: {} };
 

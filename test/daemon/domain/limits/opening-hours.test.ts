@@ -1,12 +1,7 @@
 // Tests the hours of printers and print rules, in the site's local time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  findLastOccurrence,
-  type Hours,
-  isWithinHours,
-  toLocalTime,
-} from "../../../../daemon/domain/limits/opening-hours.ts";
+import { findLastOccurrence, type Hours, isWithinHours, toLocalTime } from "#domain/limits/opening-hours.ts";
 
 const week = [1, 2, 3, 4, 5, 6, 7];
 const listOpenDays = (hours: Hours, time: string): number[] =>

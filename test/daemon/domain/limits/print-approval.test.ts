@@ -1,18 +1,18 @@
 // Tests which prints an approval covers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nobody } from "../../../../daemon/domain/ids.ts";
-import type { Ticket } from "../../../../daemon/domain/jobs/document.ts";
+import { nobody } from "#domain/ids.ts";
+import type { Ticket } from "#domain/jobs/document.ts";
 import {
   type ApprovalTerms,
   approvedAt,
   coversTerms,
   isSameApprover,
   type PrintApproval,
-} from "../../../../daemon/domain/limits/print-approval.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { amelie } from "../../state/school.ts";
+} from "#domain/limits/print-approval.ts";
+import { money } from "#domain/money/money.ts";
+import { amelie } from "#test/daemon/state/school.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const ticket: Ticket = { copies: 1, sides: "one-sided", color: "color", numberUp: 1 };
 const asked: ApprovalTerms = {

@@ -2,7 +2,7 @@
 // it apply immediately. Also tests which of a user's quotas applies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { immediateTerms, limitsOf, type Quota } from "../../../../daemon/domain/limits/quota.ts";
+import { immediateTerms, limitsOf, type Quota } from "#domain/limits/quota.ts";
 
 test("a limit on printed sides takes effect at once if the quota's earlier limit on sheets had already been removed", () => {
   const monthly = { owner: { kind: "group", name: "pupils" }, span: "month", zone: "UTC" } as const;

@@ -1,13 +1,13 @@
 // Tests how a correction of a balance is split between own money and free credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { userAccount } from "../../../../daemon/domain/ids.ts";
-import { openAccount } from "../../../../daemon/domain/money/account.ts";
-import { splitCorrection } from "../../../../daemon/domain/money/correction.ts";
-import { type Grant, withGrants } from "../../../../daemon/domain/money/grant.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import { amelie } from "../../state/school.ts";
+import { userAccount } from "#domain/ids.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { splitCorrection } from "#domain/money/correction.ts";
+import { type Grant, withGrants } from "#domain/money/grant.ts";
+import { money } from "#domain/money/money.ts";
+import { amelie } from "#test/daemon/state/school.ts";
+import { testStart } from "#test/fakes/clock.ts";
 
 const grant = (amount: number, next = "2027-01-01"): Grant => ({ amount: money(amount), next, zone: "UTC" });
 const empty = openAccount(userAccount(amelie), true);

@@ -1,9 +1,9 @@
 // Tests which plan of regular free credit applies, and what it gives in a year.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { schoolCalendar, type Span } from "../../../../daemon/domain/calendar.ts";
-import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../../../daemon/domain/money/grant-plan.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { type Span, schoolCalendar } from "#domain/calendar.ts";
+import { findGrantPlan, type GrantPlan, yearlyAmount } from "#domain/money/grant-plan.ts";
+import { money } from "#domain/money/money.ts";
 
 const plan = (amount: number, span: Span): GrantPlan => ({
   group: span,

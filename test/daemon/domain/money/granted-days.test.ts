@@ -1,12 +1,8 @@
 // Tests the record of the days for which a user has received free credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  addGrantedDays,
-  type GrantedDays,
-  sumGrantedForDays,
-} from "../../../../daemon/domain/money/granted-days.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { addGrantedDays, type GrantedDays, sumGrantedForDays } from "#domain/money/granted-days.ts";
+import { money } from "#domain/money/money.ts";
 
 const november: GrantedDays = { from: "2026-11-01", next: "2026-12-01", amount: money(3_000), span: "month" };
 const december = { ...november, from: "2026-12-01", next: "2027-01-01" };

@@ -1,10 +1,10 @@
 // Tests how a refund's amount, pages and quota use follow from each other.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { revenueAccount, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { PriceLine } from "../../../../daemon/domain/jobs/price.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { revenueAccount, userAccount } from "#domain/ids.ts";
+import type { PriceLine } from "#domain/jobs/charges/price.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import {
   priceOfPages,
   type Refundable,
@@ -12,9 +12,9 @@ import {
   refundedOffer,
   refundedPages,
   refundedUse,
-} from "../../../../daemon/domain/money/refund-amount.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { amelie } from "../../state/school.ts";
+} from "#domain/money/refund-amount.ts";
+import { amelie } from "#test/daemon/state/school.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const job: Refundable = { user: amelie, paid: money(2_600), pages: 10, colorPages: 4 };
 /** Three black pages at 100 and three colour pages at 500 were paid for. */

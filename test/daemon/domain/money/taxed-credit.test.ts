@@ -1,14 +1,14 @@
 // Tests the record of the VAT rates at which credit was paid in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { money } from "#domain/money/money.ts";
 import {
   addCreditPart,
   type CreditPart,
   removeCreditPart,
   sliceCreditParts,
   vatOfPayOut,
-} from "../../../../daemon/domain/money/taxed-credit.ts";
+} from "#domain/money/taxed-credit.ts";
 
 const part = (amount: number, permille: number): CreditPart => ({ amount: money(amount), permille });
 const parts = [part(120, 200), part(110, 100), part(240, 200)];

@@ -1,17 +1,12 @@
 // Tests a till's lines, totals and closings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TillName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  isPeriodOver,
-  type TillMovement,
-  withClosings,
-  withLine,
-} from "../../../../daemon/domain/money/till-bookkeeping.ts";
-import { newTillState } from "../../../../daemon/domain/money/till.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { testStart } from "../../../fakes/clock.ts";
+import type { TillName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { newTillState } from "#domain/money/till.ts";
+import { isPeriodOver, type TillMovement, withClosings, withLine } from "#domain/money/till-bookkeeping.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { testStart } from "#test/fakes/clock.ts";
 
 const paris = { zone: "Europe/Paris" };
 const payment: TillMovement = { act: "paid", forms: { cash: money(500) }, receipt: true };

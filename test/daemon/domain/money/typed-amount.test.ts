@@ -1,15 +1,10 @@
 // Tests amounts as people type them, paste them from a spreadsheet or copy them from a page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { readTypedAmount } from "../../../../daemon/domain/money/typed-amount.ts";
-import {
-  disambiguateAmount,
-  formatAmount,
-  formatMoney,
-  readAmount,
-} from "../../../../daemon/words/format.ts";
-import { fc } from "../../../runner/properties.ts";
+import { money } from "#domain/money/money.ts";
+import { readTypedAmount } from "#domain/money/typed-amount.ts";
+import { fc } from "#test/runner/properties.ts";
+import { disambiguateAmount, formatAmount, formatMoney, readAmount } from "#words/format.ts";
 
 test("a typed amount is accepted with a decimal point or comma, thousands separators and a currency sign on either side", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [

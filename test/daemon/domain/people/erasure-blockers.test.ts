@@ -1,13 +1,13 @@
 // Tests which unsettled money prevents erasing a user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { paymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Payment } from "../../../../daemon/domain/money/payment.ts";
-import { checkNoOpenMoney, isOpenPayment } from "../../../../daemon/domain/people/erasure-blockers.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { partial } from "../../../fakes/partial.ts";
+import { paymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import { checkNoOpenMoney, isOpenPayment } from "#domain/people/erasure-blockers.ts";
+import { refuse } from "#domain/refusal.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 test("the smallest debt, credit, reservation, allowance or open payment prevents erasure and is named", () => {
   const settled = { own: 0, reserved: 0, lent: 0, payments: [] };

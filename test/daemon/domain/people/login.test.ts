@@ -1,12 +1,7 @@
 // Tests resolving the user names that computers, phones and people send.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type Domains,
-  findPersonByName,
-  isLogin,
-  normalizeLogin,
-} from "../../../../daemon/domain/people/login.ts";
+import { type Domains, findPersonByName, isLogin, normalizeLogin } from "#domain/people/login.ts";
 
 const logins = ["amelie", "o'hare", "renée", "luc@lycee.example", "luc", "School", "school"];
 const emails = new Map([["a.brunel@school.example", "amelie"]]);

@@ -1,7 +1,7 @@
 // Tests how names from lists are split and compared.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { splitName, toComparableName } from "../../../../daemon/domain/people/person-names.ts";
+import { splitName, toComparableName } from "#domain/people/person-names.ts";
 
 test("a comma or capitals mark the surname, whatever order the list uses", () => {
   for (const [whole, first, last] of [

@@ -1,7 +1,7 @@
 // Tests who gets a slip for a first sign-in, and what becomes of its code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findSlipObstacle, hasEndedCode, takesSlipCode } from "../../../../daemon/domain/people/slip.ts";
+import { findSlipObstacle, hasEndedCode, takesSlipCode } from "#domain/people/slip.ts";
 import { buildUser } from "./user-builder.ts";
 
 test("a slip is refused with its reason, and replaces a slip or a password only on request", () => {

@@ -1,9 +1,9 @@
 // Tests the protection of the fields that a directory supplies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkFieldsNotSynced } from "../../../../daemon/domain/people/synced-fields.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { directory } from "../../state/school.ts";
+import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
+import { refuse } from "#domain/refusal.ts";
+import { directory } from "#test/daemon/state/school.ts";
 import { buildUser } from "./user-builder.ts";
 
 const user = buildUser({

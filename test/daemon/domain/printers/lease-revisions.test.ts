@@ -1,9 +1,9 @@
 // Tests which prices of a lease hold on which days.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { revisePrices, splitByRevision } from "../../../../daemon/domain/printers/lease-revisions.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { LeasePrices, LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
+import { money } from "#domain/money/money.ts";
+import type { LeasePrices, LeaseTerms } from "#domain/printers/lease.ts";
+import { revisePrices, splitByRevision } from "#domain/printers/lease-revisions.ts";
 
 const pricesAt = (rent: number): LeasePrices => ({
   rent: money(rent),

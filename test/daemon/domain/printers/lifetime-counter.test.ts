@@ -1,11 +1,7 @@
 // Tests how far a job moves a printer's lifetime counter.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  computeCounterIncrement,
-  countRange,
-  paperOf,
-} from "../../../../daemon/domain/printers/lifetime-counter.ts";
+import { computeCounterIncrement, countRange, paperOf } from "#domain/printers/lifetime-counter.ts";
 
 test("each kind of counter adds its own count of sheets, sides and blank backs", () => {
   const kinds = ["sheets", "sides", "backs", "all-backs"] as const;

@@ -1,18 +1,10 @@
 // Tests which of a job's requested print options a printer lacks, and what is used instead.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import {
-  type DocumentFormat,
-  type PackedFacts,
-  plainTicket,
-  type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
-import {
-  type Capabilities,
-  listUnsupportedFeatures,
-} from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { adaptTicketToPrinter } from "../../../../daemon/domain/jobs/ticket-adaptation.ts";
+import { defined } from "#domain/defined.ts";
+import { type DocumentFormat, type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { adaptTicketToPrinter } from "#domain/jobs/options/ticket-adaptation.ts";
+import { type Capabilities, listUnsupportedFeatures } from "#domain/printers/printer-capabilities.ts";
 
 const everything: Capabilities = {
   makeModel: "",

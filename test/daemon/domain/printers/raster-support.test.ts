@@ -1,17 +1,8 @@
 // Tests the choice of a raster's resolution, pixels and back sides for a printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  backTransform,
-  chooseDpi,
-  chooseType,
-  fitsPrinter,
-  prefersUrf,
-} from "../../../../daemon/domain/printers/raster.ts";
-import {
-  type Capabilities,
-  defaultCapabilities,
-} from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { backTransform, chooseDpi, chooseType, fitsPrinter, prefersUrf } from "#domain/printers/raster.ts";
 
 const urf = "image/urf";
 const printerWith = (more: Partial<Capabilities>): Capabilities => ({

@@ -7,7 +7,7 @@ import {
   listRequiredEngines,
   type PrintPlan,
   planPrint,
-} from "../../../../daemon/domain/jobs/conversion-plan.ts";
+} from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   mergeDocumentSettings,
@@ -15,9 +15,9 @@ import {
   plainTicket,
   type RasterFacts,
   type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
-import { trustedCapabilities } from "../../../../daemon/domain/printers/format-support.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
+} from "#domain/jobs/document.ts";
+import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 
 const urf = "image/urf";
 const pwg = "image/pwg-raster";

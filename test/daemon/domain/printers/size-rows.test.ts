@@ -1,11 +1,8 @@
 // Tests which paper a counter of several sizes stands for.
-import {
-  judgeMixedRows,
-  type MachinePapers,
-  mixedRows,
-} from "../../../../daemon/domain/printers/size-rows.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { judgeMixedRows, type MachinePapers, mixedRows } from "#domain/printers/size-rows.ts";
 
 const [a4, a3, b4] = [
   [595, 842],

@@ -2,13 +2,13 @@
 // reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 import {
   type CountedPages,
   findUnexplainedPagesByDay,
   toExplainedPaper,
-} from "../../../../daemon/domain/printers/unexplained-pages.ts";
+} from "#domain/printers/unexplained-pages.ts";
 
 const minute = 60_000;
 const day = 24 * 60 * minute;

@@ -1,8 +1,8 @@
 // Tests that percentage shares always add up to 100, each within one point of its exact value.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toPercentages } from "../../../../daemon/domain/reports/percentages.ts";
-import { fc } from "../../../runner/properties.ts";
+import { toPercentages } from "#domain/reports/percentages.ts";
+import { fc } from "#test/runner/properties.ts";
 
 test("the usage breakdown shows 8 copies and 92 prints as 8 % and 92 %, and no percentages when there is no usage", () => {
   assert.deepEqual(toPercentages([8, 92, 0, 0]), [8, 92, 0, 0]);

@@ -1,9 +1,9 @@
 // Tests the folders that nightly backups are written to.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { createLocalBackupFolder } from "../../../../daemon/features/backup/backup-destinations.ts";
-import { newDirectory, removeDirectory } from "../../../e2e/box-process.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { createLocalBackupFolder } from "#features/backup/backup-destinations.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 
 test("deleting a backup whose file is missing succeeds, unless another box still in the cluster wrote it", async (t) => {
   const data = await newDirectory();

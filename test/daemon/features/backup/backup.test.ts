@@ -7,30 +7,30 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
-import { dumpStore, restoreEngine, type StateStore } from "../../../../cluster/index.ts";
-import { Keeper } from "../../../../daemon/books/index.ts";
-import type { RestoreInput } from "../../../../daemon/domain/boxes/backup.ts";
-import type { AccountId, BoxId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { fingerprintOf, loadBackupAuthority } from "../../../../daemon/features/backup/authority.ts";
-import { unsealBackup } from "../../../../daemon/features/backup/backup-encryption.ts";
+import { Keeper } from "#books/index.ts";
+import { dumpStore, restoreEngine, type StateStore } from "#cluster/index.ts";
+import type { RestoreInput } from "#domain/boxes/backup.ts";
+import type { AccountId, BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { fingerprintOf, loadBackupAuthority } from "#features/backup/authority.ts";
+import { decryptBackup } from "#features/backup/backup-encryption.ts";
 import {
   type BackupEnd,
   type BackupHead,
   type BackupParts,
   backupBox,
   splitBackupLines,
-} from "../../../../daemon/features/backup/backup-file.ts";
-import { UnusableBackup } from "../../../../daemon/features/backup/flaw.ts";
-import { resumeRestore } from "../../../../daemon/features/backup/restore/data-swap.ts";
-import { restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import type { Log } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { ann, type BooksFixture, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
+} from "#features/backup/backup-file.ts";
+import { UnusableBackup } from "#features/backup/flaw.ts";
+import { resumeRestore } from "#features/backup/restore/data-swap.ts";
+import { restoreBox } from "#features/backup/restore/restore.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ann, type BooksFixture, incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-backup-"));
 after(() => rmSync(root, { recursive: true }));
@@ -328,7 +328,7 @@ describe("a backup of a running box", () => {
 
   test("an old unencrypted and unsigned backup can still be restored", async () => {
     const { file } = await getOurBackup();
-    const { text } = await unsealBackup(file, async () => passphrase);
+    const { text } = await decryptBackup(file, async () => passphrase);
     const lines = await Readable.from(splitBackupLines(text)).toArray();
     const { authority: certificate = "", ...head } = JSON.parse(lines.shift() ?? "") as BackupHead;
     const { rows } = JSON.parse(lines.pop() ?? "") as BackupEnd;

@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { createBackups } from "../../../../daemon/features/backup/backups.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { createBackups } from "#features/backup/backups.ts";
+import { createLog } from "#runtime/logs/log.ts";
 
 const backupBytes = Buffer.alloc(1_000_000, "sealed");
 

@@ -2,13 +2,13 @@
 // surviving box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import type { RestoredStore } from "../../../../daemon/features/backup/restore/engine.ts";
-import { resetClusterMembership } from "../../../../daemon/features/backup/restore/first-box.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { keys, type Prefix } from "../../../../daemon/state/keys.ts";
-import { World } from "../../state/world.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { RestoredStore } from "#features/backup/restore/engine.ts";
+import { resetClusterMembership } from "#features/backup/restore/first-box.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys, type Prefix } from "#state/storage/keys.ts";
+import { World } from "#test/daemon/state/world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as BoxId[] as [

@@ -13,9 +13,9 @@ import {
   beginRestore,
   completeRestore,
   resumeRestore,
-} from "../../../../daemon/features/backup/restore/data-swap.ts";
-import type { RestoreDecision } from "../../../../daemon/start-up/restart-state.ts";
-import { needs } from "../../../setup/tools.ts";
+} from "#features/backup/restore/data-swap.ts";
+import type { RestoreDecision } from "#start-up/restart-state.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const run = promisify(execFile);
 const exchangeModule = join(import.meta.dirname, "../../../../daemon/features/backup/restore/data-swap.ts");

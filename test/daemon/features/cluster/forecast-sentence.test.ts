@@ -1,8 +1,8 @@
 // Tests the sentence that says who could print at a box during a cut.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { describeForecast } from "../../../../daemon/features/cluster/forecast-sentence.ts";
-import type { BoxForecast } from "../../../../daemon/state/cut-forecast.ts";
+import { describeForecast } from "#features/cluster/forecast-sentence.ts";
+import type { BoxForecast } from "#state/cut-forecast.ts";
 
 const box = { id: "b-1", name: "annex", people: 40, upTo: 20_000, withLess: 0, worstCase: 0 };
 const describe = (forecast: Pick<BoxForecast, "able"> & Partial<BoxForecast>): string =>

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
-import type { CodeReset } from "../../../../daemon/domain/printers/copier.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { readCounterFile } from "../../../../daemon/features/copiers/codes/counter-export-parser.ts";
-import { applyCodeReading } from "../../../../daemon/features/copiers/codes/readings.ts";
-import { codeMakers, findCodeMaker } from "../../../../daemon/features/copiers/codes/registry.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import type { UserId } from "#domain/ids.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import type { CodeReset } from "#domain/printers/copier.ts";
+import { readCounterFile } from "#features/copiers/codes/counter-export-parser.ts";
+import { applyCodeReading } from "#features/copiers/codes/readings.ts";
+import { codeMakers, findCodeMaker } from "#features/copiers/codes/registry.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import type { Counts } from "#features/copiers/counts.ts";
 
 const amelie = { login: "amelie", name: "Amélie Martin", code: "41234567", id: "4123456", pin: "7000001" };
 

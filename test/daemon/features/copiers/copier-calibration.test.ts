@@ -2,15 +2,15 @@
 // page. Only the copier's counter for that kind of page is allowed to increase during the step.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { controlOf, type TrialPart } from "../../../../daemon/domain/printers/copier.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { mergeTrialPart, runCopierTrial } from "../../../../daemon/features/copiers/copier-calibration.ts";
-import type { CopierMeter } from "../../../../daemon/features/copiers/meters/meter-interface.ts";
-import { isCountedByCopier } from "../../../../daemon/features/scans/scanners.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import type { CopierCounts } from "../../../fakes/copier-layouts.ts";
-import { needs } from "../../../setup/tools.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { controlOf, type TrialPart } from "#domain/printers/copier.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { mergeTrialPart, runCopierTrial } from "#features/copiers/copier-calibration.ts";
+import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
+import { isCountedByCopier } from "#features/scans/scanners.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import type { CopierCounts } from "#test/fakes/copiers/copier-layouts.ts";
+import { needs } from "#test/setup/tools.ts";
 import { goodTrial, library, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");

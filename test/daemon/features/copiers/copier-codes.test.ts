@@ -2,13 +2,13 @@
 // file.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { BoxId, CopierName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import { assignCopierCodes, copierCodeOf } from "../../../../daemon/printing/printers/copier-codes.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, signInBrowser } from "../../http/api-fixture.ts";
+import type { BoxId, CopierName, PrinterName, UserId } from "#domain/ids.ts";
+import { assignCopierCodes, copierCodeOf } from "#printing/printers/copier-codes.ts";
+import { keys } from "#state/storage/keys.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi, signInBrowser } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import { startCopierBox } from "./copier-fixture.ts";
 
 const skipped = { unknown: ["99"], refused: [], ignored: ["Name"], unused: ["Columns ignored: Name."] };

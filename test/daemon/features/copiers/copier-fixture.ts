@@ -1,20 +1,20 @@
 // Fixture with a box's real API, state and copier service, on a clock that the test advances.
 import type { TestContext } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
-import type { CopierName, PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { CopierSessionHandle } from "../../../../daemon/features/copiers/copier-controller.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import { Copiers } from "../../../../daemon/features/copiers/copiers.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { startCopier } from "../../../fakes/copier.ts";
-import type { layouts } from "../../../fakes/copier-layouts.ts";
-import { DeadlineError } from "../../../runner/deadline.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { Accounting } from "#accounting.ts";
+import type { CopierName, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { CopierSessionHandle } from "#features/copiers/copier-controller.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import { Copiers } from "#features/copiers/copiers.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { startCopier } from "#test/fakes/copiers/copier.ts";
+import type { layouts } from "#test/fakes/copiers/copier-layouts.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
 
 /** Name of the copier in these tests. */
 export const library = "library" as CopierName;

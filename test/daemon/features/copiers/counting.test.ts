@@ -2,11 +2,11 @@
 // backwards must not cause a charge. Nothing is charged at a copier whose setup test failed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { needs } from "../../../setup/tools.ts";
-import { printedEvidence } from "../../state/school.ts";
+import type { BoxId, PrinterName, TerminalName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { keys } from "#state/storage/keys.ts";
+import { printedEvidence } from "#test/daemon/state/school.ts";
+import { needs } from "#test/setup/tools.ts";
 import { goodTrial, library, startCopierBox, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");

@@ -1,13 +1,13 @@
 // Tests what is said of copies that went beyond a credit or a budget.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { computeMissingCredit, missingCreditOf } from "../../../../daemon/domain/jobs/release-step.ts";
-import { describePart } from "../../../../daemon/features/reports/timeline-parts.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { addCopier, makeCopies } from "../../state/printers/copier-fixtures.ts";
-import { hall } from "../../state/school.ts";
-import { defined } from "../../../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId } from "#domain/ids.ts";
+import { computeMissingCredit, missingCreditOf } from "#domain/jobs/release-step.ts";
+import { describePart } from "#features/reports/timeline-parts.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { addCopier, makeCopies } from "#test/daemon/state/printers/copier-fixtures.ts";
+import { hall } from "#test/daemon/state/school.ts";
 
 test("the credit that a debtor is said to lack before a print is what its release would ask for", async () => {
   await using it = await startFurnishedApi();

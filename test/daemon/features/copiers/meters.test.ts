@@ -2,29 +2,22 @@
 import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { applyCounterReading } from "../../../../daemon/features/copiers/attribution.ts";
-import { runCopierTrial } from "../../../../daemon/features/copiers/copier-calibration.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import { counterFeaturesOf } from "../../../../daemon/features/copiers/counts.ts";
-import {
-  type MadePages,
-  pagesMadeBetween,
-  tallySides,
-} from "../../../../daemon/features/copiers/made-pages.ts";
-import {
-  findLayoutByName,
-  findMakerByName,
-} from "../../../../daemon/printing/printers/snmp/makers/registry.ts";
-import { createCoinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
-import { createSnmpMeter, proposeMaker } from "../../../../daemon/features/copiers/meters/snmp.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { openIoModule } from "../../../../devices/index.ts";
-import { startCopier } from "../../../fakes/copier.ts";
-import type { layouts } from "../../../fakes/copier-layouts.ts";
-import { startModule } from "../../../fakes/io-module.ts";
-import { needs } from "../../../setup/tools.ts";
+import { openIoModule } from "#devices/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import { applyCounterReading } from "#features/copiers/attribution.ts";
+import { runCopierTrial } from "#features/copiers/copier-calibration.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import { counterFeaturesOf } from "#features/copiers/counts.ts";
+import { type MadePages, pagesMadeBetween, tallySides } from "#features/copiers/made-pages.ts";
+import { createCoinBoxMeter } from "#features/copiers/meters/coin-box.ts";
+import { createSnmpMeter, proposeMaker } from "#features/copiers/meters/snmp.ts";
+import { findLayoutByName, findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { startCopier } from "#test/fakes/copiers/copier.ts";
+import type { layouts } from "#test/fakes/copiers/copier-layouts.ts";
+import { startModule } from "#test/fakes/devices/io-module.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const signal = new AbortController().signal;
 

@@ -1,24 +1,25 @@
 // Tests when the LDAP listener runs, whom it answers, and its limits, on a clock that the test advances.
-import { fixedTls } from "../../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { connect as connectTls } from "node:tls";
 import { ExtendedRequest } from "ldapts";
-import type { CopierName } from "../../../../daemon/domain/ids.ts";
-import { lookUpBurst, lookUpMs } from "../../../../daemon/features/copiers/panel/known-copiers.ts";
-import { firstRequestMs, idleMs } from "../../../../daemon/features/copiers/panel/ldap/connection.ts";
-import { maxConnectionsPerAddress } from "../../../../daemon/features/copiers/panel/ldap/listener.ts";
-import { maxMessageBytes, oids } from "../../../../daemon/features/copiers/panel/ldap/messages.ts";
-import { parseName, personNameOf } from "../../../../daemon/features/copiers/panel/ldap/names.ts";
-import type { PanelParts } from "../../../../daemon/features/copiers/panel/panel-server.ts";
-import { Panels } from "../../../../daemon/features/copiers/panel/panels.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { createSelfSigned } from "../../../fakes/clouds/self-signed.ts";
-import { encodeCopierBind } from "../../../fuzz/ldap.ts";
+import type { CopierName } from "#domain/ids.ts";
+import { lookUpBurst, lookUpMs } from "#features/copiers/panel/known-copiers.ts";
+import { firstRequestMs, idleMs } from "#features/copiers/panel/ldap/connection.ts";
+import { maxConnectionsPerAddress } from "#features/copiers/panel/ldap/listener.ts";
+import { maxMessageBytes, oids } from "#features/copiers/panel/ldap/messages.ts";
+import { parseName, personNameOf } from "#features/copiers/panel/ldap/names.ts";
+import type { PanelParts } from "#features/copiers/panel/panel-server.ts";
+import { Panels } from "#features/copiers/panel/panels.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
+import { encodeCopierBind } from "#test/fuzz/ldap.ts";
 
 const host = "127.0.0.1";
 const tls = createSelfSigned("ec", [host]);

@@ -1,11 +1,11 @@
 // Tests the name of the entry with which a copier binds for somebody whose login needs its domain.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { buildPersonEntry } from "../../../../daemon/features/copiers/panel/ldap/entries.ts";
-import { parseName } from "../../../../daemon/features/copiers/panel/ldap/names.ts";
-import { CopierClient } from "../../../../daemon/features/copiers/panel/panel-client.ts";
-import { answerQueries, partial } from "../../../fakes/partial.ts";
+import type { User } from "#domain/people/user.ts";
+import { buildPersonEntry } from "#features/copiers/panel/ldap/entries.ts";
+import { parseName } from "#features/copiers/panel/ldap/names.ts";
+import { CopierClient } from "#features/copiers/panel/panel-client.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 
 test("a user's LDAP entry keeps the domain when the bare login is ambiguous", async () => {
   const adam = { id: "u-adam", login: "adam", name: "Adam" } as User;

@@ -1,25 +1,17 @@
 // Tests the sessions that a copier's panel opens, and its trial, against `snmpd` on a clock that the test advances.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { type Copier, controlOf } from "../../../../daemon/domain/printers/copier.ts";
-import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/printers/copier-panel.ts";
-import {
-  type CopierName,
-  type PrinterName,
-  type TerminalName,
-  userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { PanelSessions, restMs } from "../../../../daemon/features/copiers/panel/panel-sessions.ts";
-import {
-  type PanelTrialRequest,
-  runPanelTrial,
-} from "../../../../daemon/features/copiers/panel/panel-trial.ts";
-import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { needs } from "../../../setup/tools.ts";
+import { type CopierName, type PrinterName, type TerminalName, userAccount } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import type { User } from "#domain/people/user.ts";
+import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { type PanelTrialPart, panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import { refuse } from "#domain/refusal.ts";
+import { PanelSessions, restMs } from "#features/copiers/panel/panel-sessions.ts";
+import { type PanelTrialRequest, runPanelTrial } from "#features/copiers/panel/panel-trial.ts";
+import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { needs } from "#test/setup/tools.ts";
 import { library, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");

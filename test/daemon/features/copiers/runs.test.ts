@@ -2,32 +2,28 @@
 // colour copy 0.50.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import { type PriceName, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  type Copier,
-  type CopierSessionTotals,
-  controlOf,
-} from "../../../../daemon/domain/printers/copier.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { mergeTrialPart } from "../../../../daemon/features/copiers/copier-calibration.ts";
-import { CopierPoint } from "../../../../daemon/features/copiers/copier-controller.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import { runPauseMs } from "../../../../daemon/features/copiers/page-booking.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { featureLevelOf } from "../../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import type { Query } from "../../../../daemon/state/queries.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { PacedCopier } from "../../../fakes/paced-copier.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { person, sendJob, setQuota, tryRelease } from "../../state/limits/counted-jobs.ts";
-import { addCopier } from "../../state/printers/copier-fixtures.ts";
-import { amelie, byBox, createSchool, operator } from "../../state/school.ts";
+import type { Accounting } from "#accounting.ts";
+import { type PriceName, type UserId, userAccount } from "#domain/ids.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { money } from "#domain/money/money.ts";
+import { type Copier, type CopierSessionTotals, controlOf } from "#domain/printers/copier.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { mergeTrialPart } from "#features/copiers/copier-calibration.ts";
+import { CopierPoint } from "#features/copiers/copier-controller.ts";
+import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
+import { runPauseMs } from "#features/copiers/page-booking.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { featureLevelOf } from "#state/feature-levels.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import type { Query } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import { person, sendJob, setQuota, tryRelease } from "#test/daemon/state/limits/counted-jobs.ts";
+import { addCopier } from "#test/daemon/state/printers/copier-fixtures.ts";
+import { amelie, byBox, createSchool, operator } from "#test/daemon/state/school.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { PacedCopier } from "#test/fakes/copiers/paced-copier.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const counted = { at: 0, made: 3, counted: 3 } as const;
 /** Two sheets followed the lock in its trial, which adds one as a margin. */

@@ -2,21 +2,18 @@
 // must be charged only for their own pages. Every page that is charged to nobody must still be listed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copier, CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
-import type { CopierName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  CopierPoint,
-  type CopierSessionHandle,
-} from "../../../../daemon/features/copiers/copier-controller.ts";
-import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import type { CopierMeter } from "../../../../daemon/features/copiers/meters/meter-interface.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
+import type { CopierName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Copier, CopierTerms } from "#domain/printers/copier.ts";
+import { CopierPoint, type CopierSessionHandle } from "#features/copiers/copier-controller.ts";
+import type { CopierFile, CopierRecord } from "#features/copiers/copier-state-file.ts";
+import type { Counts } from "#features/copiers/counts.ts";
+import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import type { Command } from "#state/commands.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 
 const lateMs = 3_000;
 const quietLog = createLog({ level: "error" });

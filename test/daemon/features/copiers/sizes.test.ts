@@ -1,17 +1,13 @@
 // Tests copies by paper size: the price of A3, and its effect on rules, quotas and a cut-off box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refundCommandId, type TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import {
-  pagesMadeBetween,
-  type SizeRule,
-  tallySides,
-} from "../../../../daemon/features/copiers/made-pages.ts";
-import { needs } from "../../../setup/tools.ts";
+import { refundCommandId, type TerminalName } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Counts } from "#features/copiers/counts.ts";
+import { pagesMadeBetween, type SizeRule, tallySides } from "#features/copiers/made-pages.ts";
+import { needs } from "#test/setup/tools.ts";
 import { startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");

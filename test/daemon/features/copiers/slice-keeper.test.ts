@@ -1,10 +1,10 @@
 // Tests that a running copier reserves money for its session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type TerminalName, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
-import { computeSlice } from "../../../../daemon/features/copiers/slice-keeper.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type TerminalName, type UserId, userAccount } from "#domain/ids.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { computeSlice } from "#features/copiers/slice-keeper.ts";
+import { keys } from "#state/storage/keys.ts";
 import { goodTrial, startCopierBox } from "./copier-fixture.ts";
 
 /** The clock moves on while the box writes to its disk, and must not end the run meanwhile. */

@@ -2,10 +2,10 @@
 // user's personal data cannot be erased while the user has a debt or an unfinished payment.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ContractName, PaymentId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, type ServedBox, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
+import type { ContractName, PaymentId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi, type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const english = { "accept-language": "en" };
 const by = { kind: "operator", name: "cli" } as const;

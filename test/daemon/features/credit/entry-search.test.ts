@@ -1,7 +1,7 @@
 // Tests searching ledger entries over HTTP: each filter finds exactly its rows, with pagination.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("ledger entries are filtered by kind, amount, person and reason, and paged newest first", async () => {
   await using it = await startFurnishedApi();

@@ -1,14 +1,14 @@
 // Tests gifts to a selection and to a whole class: their cost, repeats, safeguards and undo.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { schoolCalendar } from "../../../../daemon/domain/calendar.ts";
-import { defaultLastDay } from "../../../../daemon/domain/money/credit-origin.ts";
-import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/money/ledger.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { type ServedBox, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import { schoolCalendar } from "#domain/calendar.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
+import { isMoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 
 const gift = { to: { kind: "group", name: "6A" }, amount: 20_000 };
 const order = { ...gift, reason: "Trip" };

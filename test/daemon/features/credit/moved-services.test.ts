@@ -1,13 +1,13 @@
 // Tests over the API that the charges of copies, scans and print-room orders move to another payer and back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierName, JobId, OrderId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
-import { formatQuotaUsage, setQuota } from "../../state/limits/counted-jobs.ts";
-import { byBox, hall, operator as by, printedEvidence } from "../../state/school.ts";
+import type { CopierName, JobId, OrderId, PriceName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { formatQuotaUsage, setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
+import { operator as by, byBox, hall, printedEvidence } from "#test/daemon/state/school.ts";
 
 const budget = "department:Lettres";
 const price = money(4_000);

@@ -2,22 +2,16 @@
 // the sum of the VAT on those receipts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type BoxId,
-  type CommandId,
-  type JobId,
-  suspenseAccount,
-  type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { JobRow, Leg, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { vatIn } from "../../../../daemon/domain/money/vat.ts";
-import type { VatMonthView } from "../../../../daemon/features/credit/routes/receipts.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { box } from "../../state/world.ts";
+import { type BoxId, type CommandId, type JobId, suspenseAccount, type UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { JobRow, Leg, MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { vatIn } from "#domain/money/vat.ts";
+import type { User } from "#domain/people/user.ts";
+import type { VatMonthView } from "#features/credit/routes/receipts.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { box } from "#test/daemon/state/world.ts";
 
 test("the monthly VAT report's totals for each rate equal the sums of that month's receipts", async () => {
   await using it = await startFurnishedApi();

@@ -1,13 +1,13 @@
 // Tests how ledger rows become the lines of one user's statement.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import { type RowId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { toStatementRows } from "../../../../daemon/features/credit/statement-view.ts";
-import { answerQueries, partial } from "../../../fakes/partial.ts";
-import { Bursary, euro, pagePrice } from "../../state/money/pockets.ts";
-import { amelie } from "../../state/school.ts";
+import type { Accounting } from "#accounting.ts";
+import { type RowId, type UserId, userAccount } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { toStatementRows } from "#features/credit/statement-view.ts";
+import { Bursary, euro, pagePrice } from "#test/daemon/state/money/pockets.ts";
+import { amelie } from "#test/daemon/state/school.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 
 function readStatement({ world }: Bursary, user: UserId): [kind: string, amount: number, balance: number][] {
   const accounting = partial<Accounting>({ query: answerQueries({ "user-by-login": () => undefined }) });

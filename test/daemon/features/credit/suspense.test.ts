@@ -1,13 +1,13 @@
 // Tests the suspense account over the command line: its list, its finding, and the clearing of a row.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { revenueAccount, type ReservationId, rowId, suspenseAccount } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { contraLeg } from "../../../../daemon/state/decide/money/legs.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
-import { byBox as by } from "../../state/school.ts";
+import { type ReservationId, revenueAccount, rowId, suspenseAccount } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { contraLeg } from "#state/decide/money/legs.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { byBox as by } from "#test/daemon/state/school.ts";
 
 test("a print in suspense is a finding until it is charged, to today's payer if its row names none", async () => {
   await using it = await startFurnishedApi();

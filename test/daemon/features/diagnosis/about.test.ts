@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
-import { listInstalledPackages } from "../../../../daemon/features/diagnosis/packages.ts";
-import own from "../../../../package.json" with { type: "json" };
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { listInstalledPackages } from "#features/diagnosis/packages.ts";
+import own from "#package.json" with { type: "json" };
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 test("the about route returns the box's name, Node version, licence and data directory", async () => {
   await using it = await startTestApi();

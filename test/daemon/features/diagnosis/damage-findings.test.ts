@@ -2,10 +2,10 @@
 // encryption keys, damaged documents, and boxes whose replica of the store is outdated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Halt } from "../../../../daemon/domain/boxes/offline-status.ts";
-import type { FindingView } from "../../../../daemon/features/diagnosis/routes/status.ts";
-import type { BoxStatus } from "../../../../daemon/features/diagnosis/status.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import type { Halt } from "#domain/boxes/offline-status.ts";
+import type { FindingView } from "#features/diagnosis/routes/status.ts";
+import type { BoxStatus } from "#features/diagnosis/status.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 interface Damage {
   readonly status?: Partial<BoxStatus>;

@@ -2,9 +2,9 @@
 // remedy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DeviceCondition } from "../../../../daemon/features/terminals/terminal-access.ts";
-import { paymentFaultCodes } from "../../../../devices/index.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { paymentFaultCodes } from "#devices/index.ts";
+import type { DeviceCondition } from "#features/terminals/terminal-access.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const faultyConditions: readonly (readonly [string, Omit<DeviceCondition, "name" | "kind">])[] = [
   ["device-absent", { state: "absent", fault: "gone", problem: "/dev/ttyUSB0" }],

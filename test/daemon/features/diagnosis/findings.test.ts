@@ -1,16 +1,16 @@
 // Tests that one list has the findings of all boxes, and that headlines and gauges follow it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName } from "../../../../daemon/domain/ids.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { buildJudgedView } from "../../../../daemon/features/cluster/judged-view.ts";
-import { listFindings } from "../../../../daemon/features/diagnosis/findings.ts";
-import { renderMetrics } from "../../../../daemon/features/diagnosis/metrics.ts";
-import type { DiagnosisContext } from "../../../../daemon/features/diagnosis/service.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { checkDataDirectory } from "../../../../daemon/features/diagnosis/findings/data-directory.ts";
-import { readDiskSpace } from "../../../../daemon/features/diagnosis/disk-space.ts";
-import { operator } from "../../state/school.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { buildJudgedView } from "#features/cluster/judged-view.ts";
+import { readDiskSpace } from "#features/diagnosis/disk-space.ts";
+import { checkDataDirectory } from "#features/diagnosis/findings/data-directory.ts";
+import { listFindings } from "#features/diagnosis/findings.ts";
+import { renderMetrics } from "#features/diagnosis/metrics.ts";
+import type { DiagnosisContext } from "#features/diagnosis/service.ts";
+import { keys } from "#state/storage/keys.ts";
+import { operator } from "#test/daemon/state/school.ts";
 import { fakeThreeBoxes } from "./three-boxes.ts";
 
 /** Leaves out the steps of the setup. */

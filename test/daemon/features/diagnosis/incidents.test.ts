@@ -4,16 +4,16 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { checkAlertRecipients } from "../../../../daemon/features/diagnosis/findings/mail.ts";
-import { listLostTogether } from "../../../../daemon/features/diagnosis/incident-causes.ts";
-import { IncidentReporter } from "../../../../daemon/features/diagnosis/incidents.ts";
-import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
-import type { PendingMail } from "../../../../daemon/runtime/mail/pending-mail.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { byBox, hall, operator } from "../../state/school.ts";
+import type { BoxId, UserId } from "#domain/ids.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { checkAlertRecipients } from "#features/diagnosis/findings/mail.ts";
+import { listLostTogether } from "#features/diagnosis/incident-causes.ts";
+import { IncidentReporter } from "#features/diagnosis/incidents.ts";
+import { sendQueuedMessages } from "#features/notifications/mail-queue-sender.ts";
+import type { PendingMail } from "#runtime/mail/pending-mail.ts";
+import { keys } from "#state/storage/keys.ts";
+import { byBox, hall, operator } from "#test/daemon/state/school.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
 import { fakeThreeBoxes } from "./three-boxes.ts";
 
 async function setUp(t: TestContext) {

@@ -1,9 +1,9 @@
 // Tests that a box says in both languages why a box cannot come back, that one has, and that payments wait.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ShutOutReason, shutOutReasons } from "../../../../daemon/domain/boxes/offline-status.ts";
-import type { FindingView } from "../../../../daemon/features/diagnosis/routes/status.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { type ShutOutReason, shutOutReasons } from "#domain/boxes/offline-status.ts";
+import type { FindingView } from "#features/diagnosis/routes/status.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 test("each reason why a box cannot rejoin its cluster appears with a remedy in warnings, status and banner", async () => {
   let why: ShutOutReason = "expired";

@@ -4,13 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { chooseSearchInterfaces } from "../../../../daemon/features/printers/printer-api-adapter.ts";
-import { readSettings } from "../../../../daemon/settings/layered-settings.ts";
-import { chooseListenAddresses } from "../../../../daemon/settings/listen-addresses.ts";
-import {
-  allInterfaces,
-  loopbackInterfaces,
-} from "../../../../daemon/printing/printers/discovery/interfaces.ts";
+import { chooseSearchInterfaces } from "#features/printers/printer-api-adapter.ts";
+import { allInterfaces, loopbackInterfaces } from "#printing/printers/discovery/interfaces.ts";
+import { readSettings } from "#settings/layered-settings.ts";
+import { chooseListenAddresses } from "#settings/listen-addresses.ts";
 
 const data = mkdtempSync(join(tmpdir(), "quoin-site-"));
 after(() => rmSync(data, { recursive: true }));

@@ -1,7 +1,7 @@
 // Tests that the warning about a cluster's store appears long before its file is full.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 async function fetchFindings(percents: Readonly<Record<string, number>>, language = "en") {
   await using it = await startTestApi((box) => {

@@ -2,10 +2,10 @@
 // printer reports them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
-import type { FakeCondition } from "../../../fakes/api-printers.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import type { FakeCondition } from "#test/fakes/api/api-printers.ts";
 
 const idle = { name: "hall", state: "idle", reasons: [] } as const;
 

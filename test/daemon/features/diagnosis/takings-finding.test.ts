@@ -1,10 +1,10 @@
 // Tests the finding of an ordinary box that has taken nearly all that it may in a day.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Core } from "../../../../daemon/core.ts";
-import { dailyTakingsLimit } from "../../../../daemon/domain/boxes/observer-takings-limit.ts";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { checkTakings } from "../../../../daemon/features/diagnosis/findings/money.ts";
+import type { Core } from "#core.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { checkTakings } from "#features/diagnosis/findings/money.ts";
 
 test("an ordinary box at its limit for payments is named until an hour has refilled it", () => {
   const answers: Record<string, unknown> = {

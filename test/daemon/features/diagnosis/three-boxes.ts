@@ -1,11 +1,11 @@
 // A fake box in a cluster of three voters, whose links and whose neighbours' findings a test sets.
-import type { ClusterContact } from "../../../../daemon/boxes/cluster.ts";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import type { BoxReport } from "../../../../daemon/features/diagnosis/other-boxes.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { ClusterContact } from "#boxes/cluster.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { BoxReport } from "#features/diagnosis/other-boxes.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 export function fakeThreeBoxes() {
   const clock = new ManualClock(Date.UTC(2026, 10, 20, 10));

@@ -2,7 +2,7 @@
 // restart or a prompt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("during first setup, a release terminal is created for the first printer only if the card reader is recognised", async () => {
   await using it = await startFurnishedApi();

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openFirstRun } from "../../../../daemon/features/first-run/first-run.ts";
+import { openFirstRun } from "#features/first-run/first-run.ts";
 
 test("the setup assistant resumes at the furthest step reached after a restart, and does not reopen once finished", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-first-run-"));

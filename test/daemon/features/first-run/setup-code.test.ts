@@ -5,14 +5,14 @@ import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { openSetup } from "../../../../daemon/features/first-run/setup-code.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { box } from "../../state/world.ts";
-import { userOfSession } from "../../../../daemon/domain/access/session-lifetime.ts";
-import { isAdministrator, type User } from "../../../../daemon/domain/people/user.ts";
+import { userOfSession } from "#domain/access/session-lifetime.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isAdministrator, type User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { openSetup } from "#features/first-run/setup-code.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 
 async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-setup-"));
@@ -50,7 +50,7 @@ test("a new box keeps its setup code in an owner-only file across restarts", asy
   assert.notEqual((await open()).code(), first, "a damaged file is made anew");
 });
 
-test("the setup code is accepted as people type it, and throttled after twenty wrong tries", async (t) => {
+test("the setup code is accepted as people type it, and throttled after twenty failed attempts", async (t) => {
   const { open } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";

@@ -1,17 +1,17 @@
 // Tests the tasks of the console's home page: who sees which, in what order, and when each leaves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { InboxView, TaskView } from "../../../../daemon/features/home/routes.ts";
+import type { PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { InboxView, TaskView } from "#features/home/routes.ts";
 import {
   type Endpoint,
   requestApi,
   type ServedBox,
   signInBrowser,
   startFurnishedApi,
-} from "../../http/api-fixture.ts";
-import { buildDocumentFacts, byBox, jobOf, operator } from "../../state/school.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { buildDocumentFacts, byBox, jobOf, operator } from "#test/daemon/state/school.ts";
 
 const readInbox = async (endpoint: Endpoint): Promise<InboxView> =>
   (await requestApi(endpoint, "GET", "/api/v1/inbox")).json;

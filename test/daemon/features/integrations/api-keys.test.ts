@@ -2,8 +2,8 @@
 // their scopes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contract, type RouteName } from "../../../../daemon/contract.ts";
-import { type KeyScope, keyScopes } from "../../../../daemon/domain/access/api-key.ts";
+import { contract, type RouteName } from "#contract.ts";
+import { type KeyScope, keyScopes } from "#domain/access/api-key.ts";
 import {
   type Endpoint,
   requestApi,
@@ -11,8 +11,8 @@ import {
   signInBrowser,
   startFurnishedApi,
   startTestApi,
-} from "../../http/api-fixture.ts";
-import { routeCallers } from "../../http/callers.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { routeCallers } from "#test/daemon/http/callers.ts";
 
 async function createKeyEndpoint(
   it: ServedBox,

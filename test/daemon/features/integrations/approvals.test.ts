@@ -4,13 +4,18 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { PeopleImporter } from "../../../../daemon/features/lists/importer.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { approvalTimeoutMs } from "../../../../daemon/domain/access/approval.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { carryOutApprovedActs } from "../../../fakes/api-parts.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { approvalTimeoutMs } from "#domain/access/approval.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { PeopleImporter } from "#features/lists/importer.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { carryOutApprovedActs } from "#test/fakes/api/api-parts.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 async function startWithApprovalRule() {
   const it = await startFurnishedApi();

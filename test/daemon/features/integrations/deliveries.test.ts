@@ -5,21 +5,15 @@ import { createHmac } from "node:crypto";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
-import type { BoxId, CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  WebhookDeliveries,
-  openReceiver,
-} from "../../../../daemon/features/integrations/webhooks/deliveries.ts";
-import {
-  createWebhookClient,
-  findReceiverProblem,
-} from "../../../../daemon/features/integrations/webhooks/signed-request.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { testHttpClient } from "../../../fakes/http-client.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { openReceiver, WebhookDeliveries } from "#features/integrations/webhooks/deliveries.ts";
+import { createWebhookClient, findReceiverProblem } from "#features/integrations/webhooks/signed-request.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
 
 interface ReceivedEvent {
   readonly id: string;

@@ -2,12 +2,12 @@
 // ledger row that each command writes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { findMovement, movements } from "../../../../daemon/domain/money/movement.ts";
-import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
-import { Bursary, euro, pagePrice } from "../../state/money/pockets.ts";
-import { operator as by } from "../../state/school.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { findMovement, movements } from "#domain/money/movement.ts";
+import { toWebhookEvent } from "#features/integrations/webhooks/events.ts";
+import { Bursary, euro, pagePrice } from "#test/daemon/state/money/pockets.ts";
+import { operator as by } from "#test/daemon/state/school.ts";
 
 test("the type of money movement named in a webhook event is determined by the ledger row's kind and account", () => {
   for (const [name, { kind, account }] of Object.entries(movements))

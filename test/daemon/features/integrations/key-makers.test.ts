@@ -1,10 +1,10 @@
 // Tests that API keys end with their maker's rights, and that another administrator can take them over.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ApiKey } from "../../../../daemon/domain/access/api-key.ts";
-import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { ask, type Caller, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import type { ApiKey } from "#domain/access/api-key.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
+import { ask, type Caller, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 
 const works = async (key: Caller): Promise<boolean> => (await ask(key, "GET /users/ann")).status === 200;
 const listKeyFindings = async (caller: Caller): Promise<string[]> =>

@@ -1,9 +1,9 @@
 // Tests what waits for a second administrator by its effect, and who does not count as a second one.
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { dayMs, weekMs } from "../../../../daemon/domain/time-units.ts";
-import { signInBrowser } from "../../http/api-fixture.ts";
-import { ask, type Caller, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import { dayMs, weekMs } from "#domain/time-units.ts";
+import { signInBrowser } from "#test/daemon/http/api-fixture.ts";
+import { ask, type Caller, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 
 const askGift = async (caller: Caller) =>
   assert.equal(

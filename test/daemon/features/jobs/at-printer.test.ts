@@ -3,18 +3,15 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { handlers } from "../../../../daemon/features/jobs/handlers.ts";
-import {
-  currentPresenceCode,
-  isValidPresenceCode,
-} from "../../../../daemon/features/terminals/rotating-qr-code.ts";
-import { isOnSite } from "../../../../daemon/http/on-site.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { partial } from "../../../fakes/partial.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { handlers } from "#features/jobs/handlers.ts";
+import { currentPresenceCode, isValidPresenceCode } from "#features/terminals/rotating-qr-code.ts";
+import { isOnSite } from "#http/on-site.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const own = [
   { address: "::1", family: "IPv6", internal: true },

@@ -1,8 +1,8 @@
 // Tests bulk actions on jobs over HTTP: each job is handled separately, and failures are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { UserId } from "#domain/ids.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const post = (it: ServedBox, path: string, body: unknown, key = "a-key-of-its-own") =>
   requestApi(it.socket, "POST", `/api/v1/${path}/acts`, { body, headers: { "idempotency-key": key } });

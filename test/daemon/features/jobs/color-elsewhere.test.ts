@@ -1,8 +1,8 @@
 // Tests what somebody without the right to colour is told about the other printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { describeColorElsewhere } from "../../../../daemon/features/jobs/color-elsewhere.ts";
+import { refuse } from "#domain/refusal.ts";
+import { describeColorElsewhere } from "#features/jobs/color-elsewhere.ts";
 
 test("a user who may not print in colour at one printer is told at which other printers they may, or that there is none", () => {
   const hall = { title: "Hall", quote: refuse("right-missing", { function: "print-color" }) };

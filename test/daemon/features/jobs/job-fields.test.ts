@@ -2,9 +2,9 @@
 // field is recorded in the job history.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const fields = [
   { name: "order", title: "Order no.", required: true },

@@ -1,17 +1,17 @@
 // Tests undoable job deletions: the result reported to the administrator is accurate and stays so.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
-import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import type { BoxParts } from "../../../fakes/api-parts.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { discardingLog } from "../../printing/spool-fixture.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { deleteSoon, keepJob } from "#features/jobs/job-stop.ts";
+import { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
+import { Fault } from "#runtime/faults.ts";
+import type { Command } from "#state/commands.ts";
+import { discardingLog } from "#test/daemon/printing/spool-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import type { BoxParts } from "#test/fakes/api/api-parts.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const asAnn = { kind: "user", name: "ann" } as const;

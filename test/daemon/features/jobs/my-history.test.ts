@@ -2,15 +2,15 @@
 // percentages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
 import {
   type Endpoint,
   requestApi,
   type ServedBox,
   signInBrowser,
   startFurnishedApi,
-} from "../../http/api-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
 
 const annOf = ({ box }: ServedBox): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;

@@ -1,13 +1,18 @@
 // Tests a user's own jobs: page ranges, missing credit, and the price of several together.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { packFacts } from "../../../../daemon/domain/jobs/document.ts";
-import type { PriceName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { setQuota } from "../../state/limits/counted-jobs.ts";
+import type { PriceName, PrinterName, UserId } from "#domain/ids.ts";
+import { packFacts } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;

@@ -5,19 +5,19 @@ import { execFileSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { Clouds } from "../../../../daemon/features/jobs/clouds/clouds.ts";
-import { maxCloudFiles } from "../../../../daemon/features/jobs/clouds/nextcloud.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
-import { testHttpClient } from "../../../fakes/http-client.ts";
-import { type Nextcloud, startNextcloud } from "../../../fakes/nextcloud.ts";
-import { needs } from "../../../setup/tools.ts";
+import { Clouds } from "#features/jobs/clouds/clouds.ts";
+import { maxCloudFiles } from "#features/jobs/clouds/nextcloud.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
 import {
   type Endpoint,
   requestApi,
   type ServedBox,
   signInBrowser,
   startFurnishedApi,
-} from "../../http/api-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { type Nextcloud, startNextcloud } from "#test/fakes/nextcloud.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("apache2");
 const cloudPath = "/api/v1/me/clouds/nextcloud";

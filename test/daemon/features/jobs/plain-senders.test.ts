@@ -3,11 +3,16 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { maxPlainSenders, PlainSenders } from "../../../../daemon/features/jobs/plain-senders.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { QueueName, UserId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { maxPlainSenders, PlainSenders } from "#features/jobs/plain-senders.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const openList = ({ box, data }: ServedBox, clock = new ManualClock(100 * dayMs)): Promise<PlainSenders> =>
   PlainSenders.open({ ...box.deps, data, clock });

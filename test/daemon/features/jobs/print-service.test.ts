@@ -2,20 +2,17 @@
 // printer is busy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import {
-  createPrintService,
-  type PrintServiceParts,
-} from "../../../../daemon/features/jobs/listeners/ipp-print-adapter.ts";
-import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
-import type { RunningRelease } from "../../../../daemon/printing/jobs/release.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/decide/jobs/settle.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { BoxId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { createPrintService, type PrintServiceParts } from "#features/jobs/listeners/ipp-print-adapter.ts";
+import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import type { RunningRelease } from "#printing/jobs/release.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const quiet = createLog({ level: "error", sink: { write: () => {} } });
 const by = { kind: "user", name: "somebody at 192.0.2.7" } as const;

@@ -2,27 +2,27 @@
 // sites with random credit, quotas, budgets, rules, rights, hours and printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { sumBy } from "../../../../daemon/domain/sum.ts";
-import { printersForJob } from "../../../../daemon/features/jobs/job-printers.ts";
-import { quoteJobs } from "../../../../daemon/features/jobs/job-quotes.ts";
-import { judgeTogether } from "../../../../daemon/features/jobs/rerouting/judgement.ts";
-import type { JobsContext } from "../../../../daemon/features/jobs/service.ts";
-import { computeVisitBill } from "../../../../daemon/features/people/visit-bill.ts";
-import { answerPriceQueries } from "../../../../daemon/features/terminals/terminal-prices.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import { copyOf, coreOf, createRandomSite } from "../../state/jobs/random-school.ts";
-import { person, sendJob, setQuota, tryRelease } from "../../state/limits/counted-jobs.ts";
-import { createPicker } from "../../state/picker.ts";
-import { amelie, operator as by, createSchool, hall } from "../../state/school.ts";
-import type { World } from "../../state/world.ts";
+import type { CommandId, JobId, PrinterName } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import { printersForJob } from "#features/jobs/job-printers.ts";
+import { quoteJobs } from "#features/jobs/job-quotes.ts";
+import { judgeTogether } from "#features/jobs/rerouting/judgement.ts";
+import type { JobsContext } from "#features/jobs/service.ts";
+import { computeVisitBill } from "#features/people/visit-bill.ts";
+import { answerPriceQueries } from "#features/terminals/terminal-prices.ts";
+import { keys } from "#state/storage/keys.ts";
+import { copyOf, coreOf, createRandomSite } from "#test/daemon/state/jobs/random-school.ts";
+import { person, sendJob, setQuota, tryRelease } from "#test/daemon/state/limits/counted-jobs.ts";
+import { createPicker } from "#test/daemon/state/picker.ts";
+import { amelie, operator as by, createSchool, hall } from "#test/daemon/state/school.ts";
+import type { World } from "#test/daemon/state/world.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 
 function* listSites() {
   for (let seed = 1; seed <= (isSweep ? 3_000 : 150); seed++) {

@@ -1,15 +1,15 @@
 // Tests `job release --pay`, which accepts a price that a cut has raised.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { quotaAccountOf, quotaLimitsFor } from "../../../../daemon/state/remaining-quota.ts";
-import type { View } from "../../../../daemon/state/transaction-view.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
-import { setQuota } from "../../state/limits/counted-jobs.ts";
-import { byBox } from "../../state/school.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { quotaAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import type { View } from "#state/storage/transaction-view.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
+import { byBox } from "#test/daemon/state/school.ts";
 
 test("`job release` needs --pay to charge a user whose free pages are reserved by an unreachable box", async (t) => {
   await using it = await startFurnishedApi();

@@ -1,10 +1,10 @@
 // Tests which figures are taken from electronic invoices, and that the rest is named.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { scanEInvoice } from "../../../../daemon/features/leases/e-invoice-lines.ts";
-import { parseEInvoice } from "../../../../daemon/features/leases/e-invoice.ts";
-import { draftInvoice } from "../../../../daemon/features/leases/invoice-draft.ts";
-import { finishInTurns } from "../../../../daemon/runtime/event-loop.ts";
+import { parseEInvoice } from "#features/leases/e-invoice.ts";
+import { scanEInvoice } from "#features/leases/e-invoice-lines.ts";
+import { draftInvoice } from "#features/leases/invoice-draft.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { colorLine, rentLine, writeCii, writeUbl } from "./e-invoice-fixture.ts";
 import { invoiceFigures, quarter } from "./lease-fixture.ts";
 

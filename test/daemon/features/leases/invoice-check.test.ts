@@ -1,11 +1,11 @@
 // Tests the comparison of invoices with readings: above all, that an honest invoice is never accused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkPrices } from "../../../../daemon/domain/printers/invoice-prices.ts";
-import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
-import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
-import { fc } from "../../../runner/properties.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { checkPrices } from "#domain/printers/invoice-prices.ts";
+import { a3Rules, type Invoice, type LeaseTerms } from "#domain/printers/lease.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { fc } from "#test/runner/properties.ts";
 import { dailyReadings, keepAccount, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 
 const tooMany = { color: { clicks: 4_210 } };

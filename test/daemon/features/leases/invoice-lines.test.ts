@@ -1,13 +1,9 @@
 // Tests which figures are taken from invoices of several layouts, and that the rest is named.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { draftInvoice } from "../../../../daemon/features/leases/invoice-draft.ts";
-import {
-  scanInvoice,
-  splitSheetRow,
-  splitTextLine,
-} from "../../../../daemon/features/leases/invoice-lines.ts";
-import { finishInTurns } from "../../../../daemon/runtime/event-loop.ts";
+import { draftInvoice } from "#features/leases/invoice-draft.ts";
+import { scanInvoice, splitSheetRow, splitTextLine } from "#features/leases/invoice-lines.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 import { invoiceFigures } from "./lease-fixture.ts";
 
 /** Lines with semicolons are a spreadsheet's rows, and others the text of a PDF. */

@@ -1,21 +1,12 @@
 // Tests the calendar of a lease, the true cost of a page, and the forecast of included pages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, addMonths } from "../../../../daemon/domain/calendar.ts";
-import type { ClosedDays } from "../../../../daemon/domain/closures.ts";
-import {
-  computePageCost,
-  expectYearCost,
-  measureIncludedUse,
-} from "../../../../daemon/domain/printers/lease-cost.ts";
-import {
-  countDays,
-  countPeriods,
-  includedPeriodOn,
-  leaseStageOn,
-} from "../../../../daemon/domain/printers/lease.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { readClickPrice, readClicks } from "../../../../daemon/words/clicks.ts";
+import { addDays, addMonths } from "#domain/calendar.ts";
+import type { ClosedDays } from "#domain/closures.ts";
+import { money } from "#domain/money/money.ts";
+import { countDays, countPeriods, includedPeriodOn, leaseStageOn } from "#domain/printers/lease.ts";
+import { computePageCost, expectYearCost, measureIncludedUse } from "#domain/printers/lease-cost.ts";
+import { readClickPrice, readClicks } from "#words/money/clicks.ts";
 import { quarter, terms } from "./lease-fixture.ts";
 
 test("the reminder to give notice on a printer lease starts three months before the notice deadline", () => {

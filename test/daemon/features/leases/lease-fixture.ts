@@ -1,12 +1,12 @@
 // A lease, readings and an invoice for the tests of leases.
-import { addDays } from "../../../../daemon/domain/calendar.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { keepLeaseAccount, type LeaseAccount } from "../../../../daemon/domain/printers/lease-account.ts";
-import { LeaseMeter } from "../../../../daemon/domain/printers/lease-meters.ts";
-import type { Invoice, LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
-import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
-import { beginningOf } from "../../../../daemon/runtime/days.ts";
+import { addDays } from "#domain/calendar.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { money, zero } from "#domain/money/money.ts";
+import type { Invoice, LeaseTerms } from "#domain/printers/lease.ts";
+import { keepLeaseAccount, type LeaseAccount } from "#domain/printers/lease-account.ts";
+import { LeaseMeter } from "#domain/printers/lease-meters.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { beginningOf } from "#runtime/days.ts";
 
 export const terms: LeaseTerms = {
   lessor: "",

@@ -6,18 +6,23 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { PDFDocument } from "@cantoo/pdf-lib";
 import writeXlsxFile from "write-excel-file/node";
-import { addDays } from "../../../../daemon/domain/calendar.ts";
-import { noSums, type PeriodsQuery } from "../../../../daemon/domain/reports/report.ts";
-import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
-import { type Block, paragraph } from "../../../../daemon/runtime/paper/blocks.ts";
-import { renderPages } from "../../../../daemon/runtime/paper/pages.ts";
-import { layOutTable } from "../../../../daemon/runtime/paper/table.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { needs } from "../../../setup/tools.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
-import { hall, operator } from "../../state/school.ts";
+import { addDays } from "#domain/calendar.ts";
+import { noSums, type PeriodsQuery } from "#domain/reports/report.ts";
+import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { type Block, paragraph } from "#runtime/paper/blocks.ts";
+import { renderPages } from "#runtime/paper/pages.ts";
+import { layOutTable } from "#runtime/paper/table.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { hall, operator } from "#test/daemon/state/school.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { needs } from "#test/setup/tools.ts";
 import { colorLine, rentLine, writeCii, writeUbl } from "./e-invoice-fixture.ts";
 import {
   dailyReadings,

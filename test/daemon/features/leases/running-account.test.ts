@@ -1,13 +1,13 @@
 // Tests a year of a lease's invoices together: what evens out is not accused, and nothing is billed twice.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, addMonths } from "../../../../daemon/domain/calendar.ts";
-import { currencyUnit, money } from "../../../../daemon/domain/money/money.ts";
-import type { Invoice, LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { sumAll } from "../../../../daemon/domain/sum.ts";
-import type { Meta } from "../../../../daemon/state/keys.ts";
-import { createSchool, operator } from "../../state/school.ts";
+import { addDays, addMonths } from "#domain/calendar.ts";
+import { currencyUnit, money } from "#domain/money/money.ts";
+import type { Invoice, LeaseTerms } from "#domain/printers/lease.ts";
+import { refuse } from "#domain/refusal.ts";
+import { sumAll } from "#domain/sum.ts";
+import type { Meta } from "#state/storage/keys.ts";
+import { createSchool, operator } from "#test/daemon/state/school.ts";
 import { keepAccount, midnightOf, readingOn, terms } from "./lease-fixture.ts";
 
 const starts = "2025-01-01";

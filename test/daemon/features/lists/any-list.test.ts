@@ -2,15 +2,15 @@
 // people save a list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ListChoices, namesPeople, parseUserList } from "../../../../daemon/features/lists/columns.ts";
-import { identifyRows } from "../../../../daemon/features/lists/row-identities.ts";
-import { planImport } from "../../../../daemon/features/lists/user-import-plan.ts";
-import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
-import { say } from "../../../../daemon/words/index.ts";
-import { answerQueries } from "../../../fakes/partial.ts";
-import { schoolExports, siecleXml, zipped } from "../../../fixtures/school-exports.ts";
-import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
-import { workbook } from "../../../fixtures/workbook.ts";
+import { type ListChoices, namesPeople, parseUserList } from "#features/lists/reading/columns.ts";
+import { identifyRows } from "#features/lists/row-identities.ts";
+import { planImport } from "#features/lists/user-import-plan.ts";
+import { tokenHash } from "#runtime/crypto/secrets.ts";
+import { answerQueries } from "#test/fakes/partial.ts";
+import { schoolExports, siecleXml, zipped } from "#test/fixtures/school-exports.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { workbook } from "#test/fixtures/workbook.ts";
+import { say } from "#words/index.ts";
 
 const nobody = { byLogin: () => undefined, byCard: () => undefined, byCode: () => undefined };
 const deps = {

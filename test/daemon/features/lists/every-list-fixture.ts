@@ -1,10 +1,10 @@
 // A box that takes every kind of list, and a small sound list of each kind.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import { stripeKey, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi } from "../../http/api-fixture.ts";
+import { stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { startCopierBox } from "../copiers/copier-fixture.ts";
 
 interface ListKind {

@@ -4,8 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import writeWorkbook from "write-excel-file/node";
-import { findDamage } from "../../../../daemon/runtime/sheets/damage.ts";
-import { toOpenDocument } from "../../../fixtures/open-document.ts";
+import { findDamage } from "#runtime/sheets/damage.ts";
+import { toOpenDocument } from "#test/fixtures/open-document.ts";
 import { listKinds, startListBox } from "./every-list-fixture.ts";
 
 /** Writes a workbook with the list, a second sheet and a hidden one. */

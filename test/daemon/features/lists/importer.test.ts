@@ -5,18 +5,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { CommandId } from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { PeopleImporter } from "../../../../daemon/features/lists/importer.ts";
-import { ImportRecords } from "../../../../daemon/features/lists/undo-records.ts";
-import { ImportedPins } from "../../../../daemon/features/lists/imported-pins.ts";
-import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
-import { ann, openBooksFixture } from "../../books/books-fixture.ts";
-import { fakeBookedCredit } from "../../../fakes/booked-credit.ts";
+import type { Accounting } from "#accounting.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { ImportedPins } from "#features/lists/imported-pins.ts";
+import { PeopleImporter } from "#features/lists/importer.ts";
+import { ImportRecords } from "#features/lists/undo-records.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { ann, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { fakeBookedCredit } from "#test/fakes/booked-credit.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const list = (text: string) =>
@@ -33,9 +33,9 @@ const secrets = {
   mac: index,
 };
 
-const sealing = {
-  seal: (text: string) => `sealed ${text}`,
-  unseal: (text: string) => text.slice(7),
+const encryption = {
+  encrypt: (text: string) => `sealed ${text}`,
+  decrypt: (text: string) => text.slice(7),
   hashSecret: async (text: string) => `hash ${text}`,
 };
 
@@ -53,7 +53,7 @@ async function setUp(t: TestContext) {
   });
   const pins = new ImportedPins({
     accounting,
-    secrets: sealing,
+    secrets: encryption,
     clock,
     log: createLog({ level: "error" }),
     box: "box",

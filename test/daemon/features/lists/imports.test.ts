@@ -1,7 +1,7 @@
 // Tests imports of users over the API: previewed, applied, undone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const list = (lines: readonly string[]) => ({
   raw: lines.join("\n"),

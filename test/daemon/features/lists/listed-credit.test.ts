@@ -1,14 +1,14 @@
 // Tests that the credit in a list is booked as what it is (taken, offered or carried over), and undone likewise.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { schoolCalendar } from "../../../../daemon/domain/calendar.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { choiceToStore, chooseCreditTerms } from "../../../../daemon/features/lists/credit-choice.ts";
-import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { answerQueries } from "../../../fakes/partial.ts";
-import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+import { schoolCalendar } from "#domain/calendar.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { toWebhookEvent } from "#features/integrations/webhooks/events.ts";
+import { choiceToStore, chooseCreditTerms } from "#features/lists/credit/credit-choice.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { answerQueries } from "#test/fakes/partial.ts";
 
 const list = "login;credit\nlina;12,50";
 

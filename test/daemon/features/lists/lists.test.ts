@@ -2,12 +2,12 @@
 // row.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { parseUserList } from "../../../../daemon/features/lists/columns.ts";
-import { type KnownPeople, planImport } from "../../../../daemon/features/lists/user-import-plan.ts";
-import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
-import { workbook } from "../../../fixtures/workbook.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { parseUserList } from "#features/lists/reading/columns.ts";
+import { type KnownPeople, planImport } from "#features/lists/user-import-plan.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
+import { workbook } from "#test/fixtures/workbook.ts";
 
 const amelie: User = {
   id: "1" as UserId,

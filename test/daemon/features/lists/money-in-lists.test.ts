@@ -3,16 +3,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeXlsxFile from "write-excel-file/node";
-import { parseUserList } from "../../../../daemon/features/lists/columns.ts";
-import type { ImportField } from "../../../../daemon/features/lists/import-fields.ts";
-import { parseAccountList } from "../../../../daemon/features/lists/shared-accounts.ts";
-import { planImport } from "../../../../daemon/features/lists/user-import-plan.ts";
-import { parsePriceList } from "../../../../daemon/features/printers/price-list-import.ts";
-import type { SheetRow } from "../../../../daemon/runtime/sheets/sheet.ts";
-import { findUnusedColumns } from "../../../../daemon/runtime/sheets/unused.ts";
-import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
-import type { RefusedCell } from "../../../../daemon/runtime/sheets/table.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { parseAccountList } from "#features/lists/accounts/shared-accounts.ts";
+import { parseUserList } from "#features/lists/reading/columns.ts";
+import type { ImportField } from "#features/lists/reading/import-fields.ts";
+import { planImport } from "#features/lists/user-import-plan.ts";
+import { parsePriceList } from "#features/printers/price-list-import.ts";
+import type { SheetRow } from "#runtime/sheets/sheet.ts";
+import type { RefusedCell } from "#runtime/sheets/table.ts";
+import { findUnusedColumns } from "#runtime/sheets/unused.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
 
 async function rowsOf(file: string | Uint8Array): Promise<readonly SheetRow[]> {
   const rows = await readSheetRows(Buffer.from(file));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeWorkbook from "write-excel-file/node";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 async function openSchool() {
   const it = await startTestApi();

@@ -2,13 +2,13 @@
 // sums of every import add up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hashUserIdentifiers } from "../../../../daemon/books/erased-people.ts";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { operator as by } from "../../state/school.ts";
-import type { ImportPreview } from "../../../../daemon/features/lists/routes/imports.ts";
-import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import { hashUserIdentifiers } from "#books/personal-data/erased-people.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { ImportPreview } from "#features/lists/routes/imports.ts";
+import { type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { operator as by } from "#test/daemon/state/school.ts";
 
 const euro = 10_000;
 const march = "lea;7\npaul;8";

@@ -1,16 +1,16 @@
 // Tests the readings of printers that tell their counters over IPP.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { withIppFallback } from "../../../../daemon/features/meters/ipp-fallback.ts";
-import { collection, integer, text } from "../../../../daemon/ipp-protocol/build.ts";
-import type { Attribute } from "../../../../daemon/ipp-protocol/message.ts";
-import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { startFakePrinter } from "../../../fakes/printer.ts";
-import { byBox, hall, operator } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { withIppFallback } from "#features/meters/ipp-fallback.ts";
+import { collection, integer, text } from "#ipp-protocol/build.ts";
+import type { Attribute } from "#ipp-protocol/message.ts";
+import { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
+import { byBox, hall, operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 
 const total = (count: number): Attribute => integer("printer-impressions-completed", count);
 const parts = collection("printer-impressions-completed-col", [

@@ -1,15 +1,15 @@
 // Tests the readings that a lessor gets by scheduled mail.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { scheduleReportMails, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { byBox, operator as by } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { scheduleReportMails, sendReportNow } from "#features/reports/report-mails.ts";
+import { operator as by, byBox } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { readingOf } from "./readings-fixture.ts";
 
 const monthly = {

@@ -1,12 +1,12 @@
 // Tests each make's totals against snmpd.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readSnmpMeter } from "../../../../daemon/features/meters/snmp-meter.ts";
-import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { startSnmpAgent } from "../../../fakes/snmp-agent.ts";
-import { needs } from "../../../setup/tools.ts";
+import { readSnmpMeter } from "#features/meters/snmp-meter.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
 
 type Values = Readonly<Record<string, number | string>>;
 

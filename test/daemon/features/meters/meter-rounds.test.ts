@@ -1,19 +1,19 @@
 // Tests when devices are read, what the ledger keeps of it, and the report for a lessor.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { CopierName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { MeterRounds } from "../../../../daemon/features/meters/meter-rounds.ts";
-import { listReadings, readMeterReadings } from "../../../../daemon/features/meters/readings.ts";
-import { buildReportTable } from "../../../../daemon/features/reports/build-report.ts";
-import { reportToCsv } from "../../../../daemon/features/reports/csv.ts";
-import { newDirectory, removeDirectory } from "../../../e2e/box-process.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { byBox, operator } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import type { CopierName, PrinterName } from "#domain/ids.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { MeterRounds } from "#features/meters/meter-rounds.ts";
+import { listReadings, readMeterReadings } from "#features/meters/readings.ts";
+import { buildReportTable } from "#features/reports/build-report.ts";
+import { reportToCsv } from "#features/reports/csv.ts";
+import { byBox, operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { readingOf, yellowAt } from "./readings-fixture.ts";
 
 async function createSite(t: TestContext) {

@@ -1,7 +1,7 @@
 // Builds series of meter readings, one a day.
-import { addDays } from "../../../../daemon/domain/calendar.ts";
-import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
-import type { Supply } from "../../../../daemon/domain/printers/printer-supply.ts";
+import { addDays } from "#domain/calendar.ts";
+import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
 
 export function readingOf(days: number, values: Partial<MeterReading>): MeterReading {
   const day = addDays("2026-03-01", days);

@@ -1,14 +1,14 @@
 // Tests the clicks that readings prove, and the forecast of toner.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays } from "../../../../daemon/domain/calendar.ts";
-import { countClicks, type MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
+import { addDays } from "#domain/calendar.ts";
+import { countClicks, type MeterReading } from "#domain/printers/meter-reading.ts";
 import {
   addReading,
   forecastToner,
   type MeterRecord,
   takeTonerOrders,
-} from "../../../../daemon/domain/printers/toner-forecast.ts";
+} from "#domain/printers/toner-forecast.ts";
 import { readingOf, yellowAt } from "./readings-fixture.ts";
 
 const series: readonly [string, readonly (number | Partial<MeterReading>)[], number, string[]][] = [

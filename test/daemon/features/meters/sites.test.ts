@@ -1,10 +1,10 @@
 // Tests that an operator of one site gets no reading and no toner of another site's printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { byBox, operator } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { byBox, operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
 import { readingOf, yellowAt } from "./readings-fixture.ts";
 
 test("a technician limited to one site sees only the page counters of that site's printers", async () => {

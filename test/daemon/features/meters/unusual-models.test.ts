@@ -1,15 +1,15 @@
 // Tests copies and meter readings at machines that differ from their make's usual model.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pagesMadeBetween, tallySides } from "../../../../daemon/features/copiers/made-pages.ts";
-import { createSnmpMeter } from "../../../../daemon/features/copiers/meters/snmp.ts";
-import { readSnmpMeter } from "../../../../daemon/features/meters/snmp-meter.ts";
-import { findMakerByName } from "../../../../daemon/printing/printers/snmp/makers/registry.ts";
-import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { type FakePrinterMib, startSnmpAgent } from "../../../fakes/snmp-agent.ts";
-import { needs } from "../../../setup/tools.ts";
+import { pagesMadeBetween, tallySides } from "#features/copiers/made-pages.ts";
+import { createSnmpMeter } from "#features/copiers/meters/snmp.ts";
+import { readSnmpMeter } from "#features/meters/snmp-meter.ts";
+import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { type FakePrinterMib, startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
 
 type Values = NonNullable<FakePrinterMib["enterprises"]>;
 

@@ -1,13 +1,13 @@
 // Tests that the readings of an idle box do not vouch for its clock, by which old data is deleted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openBooks } from "../../../../daemon/books/index.ts";
-import { createClockCheck } from "../../../../daemon/upkeep/clock-check.ts";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { byBox, operator } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import { openBooks } from "#books/index.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { byBox, operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { createClockCheck } from "#upkeep/clock-check.ts";
 import { readingOf } from "./readings-fixture.ts";
 
 test("a meter reading and a restart do not make the box trust a clock that is ten years ahead", (t) => {

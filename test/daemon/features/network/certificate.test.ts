@@ -1,19 +1,20 @@
 // Tests the API for the box's host names and TLS certificates. Also tests the fixed URLs that devices use to
 // set up trust in the box's certificate.
-import { fixedTls } from "../../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import type { CertificateFacts } from "../../../../daemon/features/network/certificates/bundle.ts";
-import { coversHost } from "../../../../daemon/features/network/certificates/host-names.ts";
-import type { CertificateState } from "../../../../daemon/features/network/certificates/state.ts";
-import { startApi } from "../../../../daemon/http/api-listeners.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { webAppOf } from "../../../fakes/api-parts.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { makeAuthority } from "#features/network/certificates/authority.ts";
+import type { CertificateFacts } from "#features/network/certificates/bundle.ts";
+import { coversHost } from "#features/network/certificates/host-names.ts";
+import type { CertificateState } from "#features/network/certificates/state.ts";
+import { startApi } from "#http/api-listeners.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { webAppOf } from "#test/fakes/api/api-parts.ts";
+import { testStart } from "#test/fakes/clock.ts";
+import { fixedTls } from "#test/fakes/tls.ts";
 
 const day = 24 * 60 * 60_000;
 const name = "print.school.example";

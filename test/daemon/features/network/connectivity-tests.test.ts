@@ -7,11 +7,11 @@ import {
   testBoxName,
   testNameLookup,
   testTimeServer,
-} from "../../../../daemon/features/network/connectivity-tests.ts";
-import { buildNtpRequest, parseNtpResponse } from "../../../../daemon/features/network/sntp.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { parseHostAndPort } from "../../../../daemon/runtime/network-test.ts";
-import { startNameServer, startTimeServer } from "../../../fakes/site-servers.ts";
+} from "#features/network/connectivity-tests.ts";
+import { buildNtpRequest, parseNtpResponse } from "#features/network/sntp.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { parseHostAndPort } from "#runtime/network/network-test.ts";
+import { startNameServer, startTimeServer } from "#test/fakes/site-servers.ts";
 
 test("the DNS check distinguishes a known name, an unknown name and a silent server", async (t) => {
   const server = await startNameServer({ "printer.school.example": "192.0.2.7" });

@@ -2,14 +2,11 @@
 // has all the records, lacks some, or is down.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  checkDiscoveryZone,
-  type ExpectedService,
-} from "../../../../daemon/features/network/dns-sd-check.ts";
-import { formatZoneLines } from "../../../../daemon/ipp/server/dns-sd-records.ts";
-import { startNameServer } from "../../../fakes/dnsmasq.ts";
-import { freePort } from "../../../fakes/free-port.ts";
-import { needs } from "../../../setup/tools.ts";
+import { checkDiscoveryZone, type ExpectedService } from "#features/network/dns-sd-check.ts";
+import { formatZoneLines } from "#ipp/server/dns-sd-records.ts";
+import { startNameServer } from "#test/fakes/dnsmasq.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("dnsmasq");
 const domain = "school.example";

@@ -5,22 +5,22 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   confirmDhcpAddressMs,
   confirmFixedAddressMs,
   openNetwork,
-} from "../../../../daemon/features/network/network-changes.ts";
+} from "#features/network/network-changes.ts";
 import {
   formatLinkFile,
   formatTimeFile,
   type NetworkPlan,
   validateNetworkPlan,
-} from "../../../../daemon/features/network/networkd-files.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+} from "#features/network/networkd-files.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const log = createLog({ level: "error" });
 const fixed: NetworkPlan = {

@@ -9,7 +9,7 @@ import {
   parseSearchDomains,
   parseTimeServers,
   readNetworkFacts,
-} from "../../../../daemon/features/network/network-config-reader.ts";
+} from "#features/network/network-config-reader.ts";
 
 test("the gateway is read from the default route", () => {
   const head = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";

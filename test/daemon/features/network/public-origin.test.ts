@@ -1,13 +1,8 @@
 // Tests which origin a link gets, and what the test of the public address reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  boxOrigin,
-  linkOrigin,
-  publicOrigin,
-  testPublicAddress,
-} from "../../../../daemon/features/network/index.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
+import { boxOrigin, linkOrigin, publicOrigin, testPublicAddress } from "#features/network/index.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 
 const [own, chosen, asked] = ["https://10.0.0.5:8443", "https://print.example", "http://hall:8080"];
 

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { securityContact } from "../../../../config/security-contact.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { dateOf } from "../../../../daemon/runtime/clock.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { securityContact } from "#config/security-contact.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { dateOf } from "#runtime/clock.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 test("security.txt is public, and points to the manual until the site sets a contact", async () => {
   await using served = await startTestApi();

@@ -4,37 +4,27 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";
-import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
-import type { LedgerReader } from "../../../../daemon/books/ledger-reader.ts";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import {
-  type BoxId,
-  type CommandId,
-  revenueAccount,
-  rowId,
-  userAccount,
-  type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { AlertRow, Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { AlertWatch, watchAlerts } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
-import { handlers } from "../../../../daemon/features/reports/handlers.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
-import { contraLeg } from "../../../../daemon/state/decide/money/legs.ts";
-import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
-import {
-  listCurrentAlerts,
-  readPrinterHistory,
-} from "../../../../daemon/features/printers/printer-alerts.ts";
-import type { BoxParts } from "../../../fakes/api-parts.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { newDirectory, removeDirectory, until } from "../../../e2e/box-process.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { discardingLog } from "../../printing/spool-fixture.ts";
-import { byBox, hall, operator } from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import type { LedgerReader } from "#books/ledger-reader.ts";
+import { listAlerts, sumDeviceAlerts } from "#books/searches/alerts.ts";
+import { defined } from "#domain/defined.ts";
+import { type BoxId, type CommandId, revenueAccount, rowId, type UserId, userAccount } from "#domain/ids.ts";
+import type { AlertRow, Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { AlertWatch, watchAlerts } from "#features/notifications/device-alert-watcher.ts";
+import { listCurrentAlerts, readPrinterHistory } from "#features/printers/printer-alerts.ts";
+import { handlers } from "#features/reports/handlers.ts";
+import { Fault } from "#runtime/faults.ts";
+import { contraLeg } from "#state/decide/money/legs.ts";
+import { discardingLog } from "#test/daemon/printing/spool-fixture.ts";
+import { byBox, hall, operator } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { newDirectory, removeDirectory, until } from "#test/e2e/support/box-process.ts";
+import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
+import type { BoxParts } from "#test/fakes/api/api-parts.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

@@ -1,16 +1,12 @@
 // Tests that each incident and each message is mailed once, however many boxes see it or could send it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
-import { IncidentReporter } from "../../../../daemon/features/diagnosis/incidents.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { IncidentReporter } from "#features/diagnosis/incidents.ts";
+import { sendQueuedMessages } from "#features/notifications/mail-queue-sender.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
   acceptTestJob,
   asAmelie,
@@ -21,8 +17,12 @@ import {
   jobOf,
   operator,
   printedEvidence,
-} from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+} from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
 const minuteMs = 60_000;
 const anomalies = ["technician", "office@school.example"];

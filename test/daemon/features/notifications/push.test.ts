@@ -6,19 +6,14 @@ import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isPushService } from "../../../../daemon/domain/reports/push-address.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { NoticeDefaults } from "../../../../daemon/domain/reports/user-notification.ts";
-import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
-import { encryptPushMessage } from "../../../../daemon/features/notifications/push/encryption.ts";
-import {
-  type PushMessage,
-  type PushSender,
-  sendPush,
-} from "../../../../daemon/features/notifications/push/sender.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
+import type { JobId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isPushService } from "#domain/reports/push-address.ts";
+import type { NoticeDefaults } from "#domain/reports/user-notification.ts";
+import { sendQueuedMessages } from "#features/notifications/mail-queue-sender.ts";
+import { encryptPushMessage } from "#features/notifications/push/encryption.ts";
+import { type PushMessage, type PushSender, sendPush } from "#features/notifications/push/sender.ts";
 import {
   acceptTestJob,
   amelie,
@@ -30,8 +25,9 @@ import {
   jobOf,
   operator,
   printedEvidence,
-} from "../../state/school.ts";
-import { box } from "../../state/world.ts";
+} from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 
 const bytes = (text: string): Buffer => Buffer.from(text, "base64url");
 

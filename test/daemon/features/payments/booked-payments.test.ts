@@ -6,8 +6,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { Keeper } from "../../../../daemon/books/index.ts";
-import { reversalRound } from "../../../../daemon/domain/money/booked-payment.ts";
+import { Keeper } from "#books/index.ts";
 import {
   type BoxId,
   type ContractName,
@@ -15,15 +14,16 @@ import {
   paymentCreditCommandId,
   paymentPrefixAt,
   reversalCommandId,
-} from "../../../../daemon/domain/ids.ts";
-import { type Actor, isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { trimStore } from "../../../../daemon/upkeep/expired-record-cleanup.ts";
-import { PaymentRecords } from "../../../../daemon/features/payments/payment-records.ts";
-import type { Log } from "../../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { ann, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
+} from "#domain/ids.ts";
+import { reversalRound } from "#domain/money/booked-payment.ts";
+import { type Actor, isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { PaymentRecords } from "#features/payments/payment-records.ts";
+import type { Log } from "#runtime/logs/log.ts";
+import { ann, incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 
 const operator: Actor = { kind: "operator", name: "cli" };
 const byBox: Actor = { kind: "box", name: "box" };

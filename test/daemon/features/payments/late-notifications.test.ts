@@ -6,17 +6,17 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { ProviderPayment, SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import { type StripeServer, startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { NotificationInbox } from "../../../../daemon/features/payments/notification-inbox.ts";
-import type { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { until } from "../../../cluster/until.ts";
-import { answerQueries, partial } from "../../../fakes/partial.ts";
+import type { Accounting } from "#accounting.ts";
+import type { ProviderPayment, SentNotification } from "#demo/payments/provider-server.ts";
+import { type StripeServer, startStripe } from "#demo/payments/stripe-server.ts";
+import type { PaymentId } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { User } from "#domain/people/user.ts";
+import { NotificationInbox } from "#features/payments/notification-inbox.ts";
+import type { OnlinePayments } from "#features/payments/online-payments.ts";
+import { keys } from "#state/storage/keys.ts";
+import { until } from "#test/cluster/until.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 import {
   amelie,
   by,
@@ -325,7 +325,7 @@ test("payment notifications queued offline under a since-changed secret credit a
   const known = await shop.pay(2_000);
   const { observer, link } = openObserver(shop);
   for (const payment of [lost, known]) await observer.receive(contract, toNotification(shop.event(payment)));
-  const secrets = { endpoint: shop.box.deps.secrets.seal("whsec_another0secret") };
+  const secrets = { endpoint: shop.box.deps.secrets.encrypt("whsec_another0secret") };
   shop.box.world.must({
     name: "set-payment-contract",
     by,

@@ -1,9 +1,9 @@
 // Tests the conversion of amounts to and from a provider's minor units.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { fromMinorUnits, toMinorUnits } from "../../../../daemon/features/payments/minor-units.ts";
-import { UnreadableResponse } from "../../../../daemon/features/payments/provider-interface.ts";
+import { money } from "#domain/money/money.ts";
+import { fromMinorUnits, toMinorUnits } from "#features/payments/minor-units.ts";
+import { UnreadableResponse } from "#features/payments/provider-interface.ts";
 
 test("amounts convert both ways for currencies with no, two and three decimals", () => {
   for (const [decimals, count] of [

@@ -2,15 +2,15 @@
 // repeated, reordered, false or missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import { startStripe, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
-import { until } from "../../../cluster/until.ts";
-import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
-import { payzenPassword, payzenShop, startPayzen } from "../../../fakes/payments/payzen-server.ts";
+import type { SentNotification } from "#demo/payments/provider-server.ts";
+import { startStripe, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { PaymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Fault } from "#runtime/faults.ts";
+import { until } from "#test/cluster/until.ts";
+import { payfipClient, startPayfip } from "#test/fakes/payments/payfip-server.ts";
+import { payzenPassword, payzenShop, startPayzen } from "#test/fakes/payments/payzen-server.ts";
 import {
   amelie,
   contract,

@@ -4,20 +4,20 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { ProviderServer, SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import { stripeKey, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
-import type { PaymentNotification } from "../../../../daemon/features/payments/provider-interface.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { until } from "../../../cluster/until.ts";
-import { fakePaymentBooks, rowsOfCommand } from "../../../fakes/api-books.ts";
-import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import { testHttpClient } from "../../../fakes/http-client.ts";
+import type { Accounting } from "#accounting.ts";
+import type { ProviderServer, SentNotification } from "#demo/payments/provider-server.ts";
+import { stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { BoxId, ContractName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { OnlinePayments } from "#features/payments/online-payments.ts";
+import type { PaymentNotification } from "#features/payments/provider-interface.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { until } from "#test/cluster/until.ts";
+import { fakePaymentBooks, rowsOfCommand } from "#test/fakes/api/api-books.ts";
+import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
+import { testStart } from "#test/fakes/clock.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
 
 export const by = { kind: "operator", name: "cli" } as const;
 export const amelie = "u-amelie" as UserId;
@@ -63,7 +63,9 @@ export async function createPaymentFixture(
     displayName: "Amélie",
     limited: true,
   });
-  const sealed = Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, keys.seal(text)]));
+  const sealed = Object.fromEntries(
+    Object.entries(secrets).map(([name, text]) => [name, keys.encrypt(text)]),
+  );
   const offered = { name: contract, provider, fields, mode: "live", offered: true } as const;
   box.world.must({ name: "set-payment-contract", by, contract: offered, secrets: sealed });
   box.world.past = (act) => rowsOfCommand(box.world.rows, act);

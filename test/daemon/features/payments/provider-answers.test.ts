@@ -7,33 +7,24 @@ import type {
   ProviderResponse,
   ProviderServer,
   SentNotification,
-} from "../../../../daemon/demo/payments/provider-server.ts";
-import {
-  startStripe,
-  stripeKey,
-  stripeWebhookSecret,
-} from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { ContractName, PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { PaymentReport } from "../../../../daemon/domain/money/payment.ts";
-import { testContract } from "../../../../daemon/features/payments/contract-trial.ts";
+} from "#demo/payments/provider-server.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { ContractName, PaymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { PaymentReport } from "#domain/money/payment.ts";
+import { testContract } from "#features/payments/contract-trial.ts";
 import {
   type CheckoutRequest,
   type PaymentProvider,
   type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
-} from "../../../../daemon/features/payments/provider-interface.ts";
-import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
-import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";
-import { stripe } from "../../../../daemon/features/payments/providers/stripe.ts";
-import { fault, payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
-import {
-  payzenError,
-  payzenPassword,
-  payzenShop,
-  startPayzen,
-} from "../../../fakes/payments/payzen-server.ts";
+} from "#features/payments/provider-interface.ts";
+import { payfip } from "#features/payments/providers/payfip.ts";
+import { payzen } from "#features/payments/providers/payzen.ts";
+import { stripe } from "#features/payments/providers/stripe.ts";
+import { fault, payfipClient, startPayfip } from "#test/fakes/payments/payfip-server.ts";
+import { payzenError, payzenPassword, payzenShop, startPayzen } from "#test/fakes/payments/payzen-server.ts";
 
 const now = (): number => 1_800_000_000_000;
 const tools: ProviderTools = {

@@ -1,14 +1,14 @@
 // Tests the payment providers' protocols against independently generated signatures, and against bad input.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { judgePayment, type PaymentReport } from "../../../../daemon/domain/money/payment.ts";
-import type { NotificationResult } from "../../../../daemon/features/payments/provider-interface.ts";
-import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
-import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";
-import { stripe } from "../../../../daemon/features/payments/providers/stripe.ts";
-import { paymentProviders } from "../../../../daemon/features/payments/registry.ts";
+import type { PaymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { judgePayment, type PaymentReport } from "#domain/money/payment.ts";
+import type { NotificationResult } from "#features/payments/provider-interface.ts";
+import { payfip } from "#features/payments/providers/payfip.ts";
+import { payzen } from "#features/payments/providers/payzen.ts";
+import { stripe } from "#features/payments/providers/stripe.ts";
+import { paymentProviders } from "#features/payments/registry.ts";
 
 const payment = "QN0123456789ABCDEF0123456789" as PaymentId;
 const report: PaymentReport = {

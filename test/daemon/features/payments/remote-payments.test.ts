@@ -6,25 +6,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { StoreUnavailable } from "../../../../cluster/index.ts";
-import {
-  startStripe,
-  stripeKey,
-  stripeWebhookSecret,
-} from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
-import {
-  forwardPaymentsToVoters,
-  servePayments,
-} from "../../../../daemon/features/payments/remote-payments.ts";
-import { until } from "../../../cluster/until.ts";
-import { fakePaymentBooks } from "../../../fakes/api-books.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { testHttpClient } from "../../../fakes/http-client.ts";
-import { answerQueries, partial } from "../../../fakes/partial.ts";
+import { StoreUnavailable } from "#cluster/index.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import type { BoxId, ContractName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { OnlinePayments } from "#features/payments/online-payments.ts";
+import { forwardPaymentsToVoters, servePayments } from "#features/payments/remote-payments.ts";
+import { until } from "#test/cluster/until.ts";
+import { fakePaymentBooks } from "#test/fakes/api/api-books.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const amelie = "u-amelie" as UserId;
@@ -45,7 +38,7 @@ test("a non-voting box holds no payment secrets, and has a voting box start and 
     displayName: "Amélie",
     limited: true,
   });
-  const sealed = { key: secrets.seal(stripeKey), endpoint: secrets.seal(stripeWebhookSecret) };
+  const sealed = { key: secrets.encrypt(stripeKey), endpoint: secrets.encrypt(stripeWebhookSecret) };
   const cards = {
     name: contract,
     provider: "stripe",

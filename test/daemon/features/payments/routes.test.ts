@@ -3,16 +3,12 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { deliverNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import {
-  startStripe,
-  stripeKey,
-  stripeWebhookSecret,
-} from "../../../../daemon/demo/payments/stripe-server.ts";
-import { until } from "../../../cluster/until.ts";
-import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "../../http/api-fixture.ts";
+import { deliverNotification } from "#demo/payments/provider-server.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import { until } from "#test/cluster/until.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { payfipClient, startPayfip } from "#test/fakes/payments/payfip-server.ts";
 
 const cards = "/api/v1/payment-contracts/cards";
 

@@ -1,10 +1,10 @@
 // Tests reconciling a provider's statement: differences are listed, and unreadable lines are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { readStatement } from "../../../../daemon/features/payments/statement-parser.ts";
-import { compareStatement } from "../../../../daemon/features/payments/statement-reconciliation.ts";
+import type { PaymentId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { readStatement } from "#features/payments/statement-parser.ts";
+import { compareStatement } from "#features/payments/statement-reconciliation.ts";
 
 const id = (n: number): PaymentId => `QN${String(n).padStart(26, "0")}` as PaymentId;
 const noon = Date.UTC(2026, 4, 4, 10);

@@ -1,7 +1,7 @@
 // Tests which amounts the portal proposes for a top-up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { offeredAmounts } from "../../../../daemon/features/payments/top-up-amounts.ts";
+import { offeredAmounts } from "#features/payments/top-up-amounts.ts";
 
 test("the portal proposes a contract's amounts from the provider's minimum upwards", () => {
   assert.deepEqual(offeredAmounts([4_900, 5_000, 30_000], 5_000), [5_000, 30_000]);

@@ -1,10 +1,10 @@
 // Tests that what a visitor leaves of an online payment goes back to their card, once.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { StripeApi, startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { StripeApi, startStripe } from "#demo/payments/stripe-server.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { by, contract, createPaymentFixture, createStripeFixture, onlyPayment } from "./payment-fixture.ts";
 
 const user = "u-visitor" as UserId;

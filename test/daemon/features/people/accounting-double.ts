@@ -1,12 +1,12 @@
 // Test double for the commands and queries that sign-in uses, backed by maps instead of a store and an
 // executor.
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { findPersonByName } from "../../../../daemon/domain/people/login.ts";
-import { type Lock, type TryCount, withWrongTry } from "../../../../daemon/domain/access/sign-in-lockout.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import type { Clock } from "../../../../daemon/runtime/clock.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
+import type { Accounting } from "#accounting.ts";
+import { type Lock, type TryCount, withFailedAttempt } from "#domain/access/sign-in-lockout.ts";
+import type { UserId } from "#domain/ids.ts";
+import { findPersonByName } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 
 export class AccountingDouble {
   readonly users: User[] = [];
@@ -56,7 +56,7 @@ export class AccountingDouble {
       for (const count of command.subjects ?? [])
         this.locks.set(
           count.subject,
-          withWrongTry(this.locks.get(count.subject), count.limit, this.#clock.now(), count),
+          withFailedAttempt(this.locks.get(count.subject), count.limit, this.#clock.now(), count),
         );
       if (command.name === "forgive-tries") this.locks.delete(command.subject ?? "");
       return { done: true };

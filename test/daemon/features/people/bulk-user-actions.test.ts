@@ -2,8 +2,8 @@
 // is applied twice.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { UserId } from "#domain/ids.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const post = (it: ServedBox, body: unknown, key = "a-key-of-its-own") =>
   requestApi(it.socket, "POST", "/api/v1/users/acts", { body, headers: { "idempotency-key": key } });

@@ -1,13 +1,13 @@
 // Tests that an unknown card is bound to the user who signs in after tapping it, and to no other user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { CardClaims } from "../../../../daemon/features/people/card-conflicts.ts";
-import { CardBinding } from "../../../../daemon/features/people/card-enrolment-at-terminal.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { Accounting } from "#accounting.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { refuse } from "#domain/refusal.ts";
+import { CardClaims } from "#features/people/card-conflicts.ts";
+import { CardBinding } from "#features/people/card-enrolment-at-terminal.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const [hall, attic] = ["hall", "attic"] as unknown as [TerminalName, TerminalName];
 const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];

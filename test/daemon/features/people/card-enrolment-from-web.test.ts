@@ -3,8 +3,8 @@
 // terminal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import { CardReading } from "../../../../daemon/features/people/card-enrolment-from-web.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { CardReading } from "#features/people/card-enrolment-from-web.ts";
 
 const ann = "ann" as UserId;
 const ben = "ben" as UserId;

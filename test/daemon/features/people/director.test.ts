@@ -1,8 +1,13 @@
 // Tests when the director's role can be given, and by whom.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { type Endpoint, requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { keys } from "#state/storage/keys.ts";
+import {
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
 
 const changeAmelie = (caller: Endpoint, body: object) =>
   requestApi(caller, "PATCH", "/api/v1/users/amelie", { body });

@@ -2,10 +2,10 @@
 // can still be erased from the ledger.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("an operator can still get a removed user's statement, and export or erase their data, by their former login", async () => {
   await using it = await startFurnishedApi();

@@ -1,11 +1,11 @@
 // Tests that guest accounts and loaned cards give the intended access until they expire, and none afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { defined } from "#domain/defined.ts";
+import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const hour = 3_600_000;
 

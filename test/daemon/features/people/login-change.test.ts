@@ -1,9 +1,9 @@
 // Tests changing a login that was made by hand.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
 
 test("a person keeps their credit, their session and their former login under a new one", async () => {
   await using it = await startFurnishedApi();

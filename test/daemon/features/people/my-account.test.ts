@@ -2,10 +2,15 @@
 // number or at a reader.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
 
 const userOf = ({ box }: ServedBox, login: string): User =>
   box.deps.accounting.query({ name: "user-by-login", login }) as User;

@@ -1,7 +1,7 @@
 // Tests nested groups, classes, the right `never` and the preview of bulk actions over HTTP.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 let keyCount = 0;
 const call = (it: ServedBox, method: string, path: string, body?: unknown) =>

@@ -1,10 +1,10 @@
 // Tests browser sessions: signing in and out, what a user's own routes can reach, and cross-site requests.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { isValidPresenceCode } from "../../../../daemon/features/terminals/rotating-qr-code.ts";
+import { defined } from "#domain/defined.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isValidPresenceCode } from "#features/terminals/rotating-qr-code.ts";
 import {
   bindScreen,
   cookieOf,
@@ -13,7 +13,7 @@ import {
   type ServedBox,
   signInBrowser,
   startFurnishedApi,
-} from "../../http/api-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;

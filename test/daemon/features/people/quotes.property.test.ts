@@ -1,18 +1,18 @@
 // Compares the previews of actions on many people and of gifts with the acts, for random people and operators.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { startRehearsal } from "../../../../daemon/state/rehearsal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import { signInBrowser, startTestApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
-import { createPicker, type Pick } from "../../state/picker.ts";
-import { operator as by } from "../../state/school.ts";
-import { World } from "../../state/world.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { startRehearsal } from "#state/storage/rehearsal.ts";
+import { signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { createPicker, type Pick } from "#test/daemon/state/picker.ts";
+import { operator as by } from "#test/daemon/state/school.ts";
+import { World } from "#test/daemon/state/world.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 
 function addRandomPerson(world: World, pick: Pick, login: string): UserId {
   const user = `u-${login}` as UserId;

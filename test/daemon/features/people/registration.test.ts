@@ -1,9 +1,9 @@
 // Tests self-registration: confirmed by mail, rate-limited, and off by default.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { type Endpoint, requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
+import { type Endpoint, requestApi, type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
 const enableRegistration = (it: ServedBox, port: number, domains: string[] = []): Endpoint => {
   it.box.config.mail = mailSettings(port);

@@ -1,18 +1,18 @@
 // Tests first passwords on paper slips and mailed links through the API, with the real sign-in code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { describeNamesakes } from "../../../../daemon/features/people/slips/namesakes.ts";
-import { planSlips } from "../../../../daemon/features/people/slips/plan.ts";
-import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
-import { drawSlipSecrets } from "../../../../daemon/features/sign-in/slip-secrets.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { type ApiAnswer, cookieOf, signInBrowser } from "../../http/api-fixture.ts";
-import { ask, type Caller, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { describeNamesakes } from "#features/people/slips/namesakes.ts";
+import { planSlips } from "#features/people/slips/plan.ts";
+import { createSignIn } from "#features/sign-in/credential-check.ts";
+import { drawSlipSecrets } from "#features/sign-in/slip-secrets.ts";
+import { keys } from "#state/storage/keys.ts";
+import { type ApiAnswer, cookieOf, signInBrowser } from "#test/daemon/http/api-fixture.ts";
+import { ask, type Caller, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
 const chosen = "three green herons";
 const code = "48151623";

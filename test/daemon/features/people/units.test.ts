@@ -2,8 +2,13 @@
 // a user's record names it, and members can be added and removed in bulk.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SourceName } from "../../../../daemon/domain/ids.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { SourceName } from "#domain/ids.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
 
 const get = async (it: ServedBox, path: string) =>
   (await requestApi(it.socket, "GET", `/api/v1/${path}`)).json;

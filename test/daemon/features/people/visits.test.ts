@@ -1,15 +1,14 @@
 // Tests visits (printing without an account): allowed requests, codes, expiry, and rate limits.
-import { maxDigits } from "../../../../daemon/terminals/states-and-timeouts.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { maxVisitHours, maxVisits, visitDigits } from "../../../../daemon/domain/people/visit.ts";
-import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
-import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { maxVisitHours, maxVisits, visitDigits } from "#domain/people/visit.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
+import { createSignIn } from "#features/sign-in/credential-check.ts";
+import { maxDigits } from "#terminals/states-and-timeouts.ts";
 import {
   cookieOf,
   type Endpoint,
@@ -17,9 +16,11 @@ import {
   type ServedBox,
   startFurnishedApi,
   startTestApi,
-} from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
-import { hall, operator as by } from "../../state/school.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { operator as by, hall } from "#test/daemon/state/school.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const minute = 60_000;
 

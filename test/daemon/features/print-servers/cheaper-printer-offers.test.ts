@@ -3,8 +3,8 @@
 // job.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 async function setUpOffice() {
   const it = await startFurnishedApi();

@@ -1,8 +1,8 @@
 // Tests parsing the job options that CUPS passes to a backend.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import { withCupsOptions } from "../../../../daemon/features/print-servers/cups-options.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { withCupsOptions } from "#features/print-servers/cups-options.ts";
 
 const usual =
   "finishings=3 number-up=1 job-uuid=urn:uuid:1 job-originating-host-name=localhost date-time-at-creation= nomirror";

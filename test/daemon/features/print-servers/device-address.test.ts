@@ -1,11 +1,8 @@
 // Tests which CUPS device URIs a box can print to, and the address that it uses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseDeviceUris } from "../../../../daemon/features/print-servers/cups-queues.ts";
-import {
-  addressOfDevice,
-  withoutPassword,
-} from "../../../../daemon/features/print-servers/device-address.ts";
+import { parseDeviceUris } from "#features/print-servers/cups-queues.ts";
+import { addressOfDevice, withoutPassword } from "#features/print-servers/device-address.ts";
 
 test("a CUPS network device URI becomes a printer address without its CUPS options", () => {
   const addresses = [

@@ -1,7 +1,7 @@
 // Tests what the box learns from a driver's PPD.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { learnCommands } from "../../../../daemon/features/print-servers/ppd-commands.ts";
+import { learnCommands } from "#features/print-servers/ppd-commands.ts";
 
 function option(title: string, choices: Readonly<Record<string, string>>): string {
   const [name] = title.split("/");

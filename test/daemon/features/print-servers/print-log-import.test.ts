@@ -1,7 +1,7 @@
 // Tests the response to an uploaded print log, and that a growing log counts each page once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
+import { requestApi, type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const dayMs = 86_400_000;
 

@@ -1,7 +1,7 @@
 // Tests parsing print servers' logs in the formats that people export.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readPrintLog } from "../../../../daemon/features/print-servers/print-log-parser.ts";
+import { readPrintLog } from "#features/print-servers/print-log-parser.ts";
 
 async function read(log: string | Buffer) {
   const parsed = await readPrintLog(Buffer.from(log));

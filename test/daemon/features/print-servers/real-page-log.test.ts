@@ -4,11 +4,11 @@ import { execFile } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { readPrintLog } from "../../../../daemon/features/print-servers/print-log-parser.ts";
-import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
-import { readDateOfPeers } from "../../../fakes/clock.ts";
-import { retryUntilSuccess, startPrintServer } from "../../../fakes/cups-server.ts";
-import { needsCupsd } from "../../../setup/cupsd.ts";
+import { readPrintLog } from "#features/print-servers/print-log-parser.ts";
+import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { readDateOfPeers } from "#test/fakes/clock.ts";
+import { retryUntilSuccess, startPrintServer } from "#test/fakes/printers/cups-server.ts";
+import { needsCupsd } from "#test/setup/cupsd.ts";
 
 /** A CUPS backend that reports three pages, or none if the title is "silent". */
 const backend = `#!/bin/sh

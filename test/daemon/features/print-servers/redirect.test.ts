@@ -5,20 +5,20 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { listCupsQueues } from "../../../../daemon/features/print-servers/cups-queues.ts";
-import type { CupsCall } from "../../../../daemon/features/print-servers/cups-socket.ts";
+import { listCupsQueues } from "#features/print-servers/cups-queues.ts";
+import type { CupsCall } from "#features/print-servers/cups-socket.ts";
 import {
   type BoxQueues,
   type RedirectDeps,
   redirectQueues,
   restoreQueues,
-} from "../../../../daemon/features/print-servers/redirect.ts";
-import { RedirectRecord } from "../../../../daemon/features/print-servers/redirect-record.ts";
-import { group, nameValue, textOf, uri } from "../../../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp-protocol/message.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
+} from "#features/print-servers/redirect.ts";
+import { RedirectRecord } from "#features/print-servers/redirect-record.ts";
+import { group, nameValue, textOf, uri } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
 
 /** A minimal fake CUPS server with three queues. */
 function printServer() {

@@ -1,21 +1,21 @@
 // Tests parsing exported queue lists of Windows print servers, and the scripts generated from them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
 import {
   objectsOfJson,
   parseWindowsRows,
   tablesOfObjects,
   tablesOfSheet,
   toWindowsQueues,
-} from "../../../../daemon/features/print-servers/windows-list.ts";
+} from "#features/print-servers/windows-list.ts";
 import {
   buildRedirectScript,
   buildUndoScript,
   buildWindowsCountingScript,
-} from "../../../../daemon/features/print-servers/windows-scripts.ts";
-import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
-import { decodeText } from "../../../../daemon/runtime/text.ts";
+} from "#features/print-servers/windows-scripts.ts";
+import { decodeText } from "#runtime/text.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
 
 const utf16 = (text: string): Uint8Array => Buffer.from(`\ufeff${text}`, "utf16le");
 

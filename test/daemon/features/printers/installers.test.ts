@@ -4,17 +4,19 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
-import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import type { Certificates } from "../../../../daemon/features/network/certificates/certificate-selection.ts";
-import { buildInstallationScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
+import { makeAuthority } from "#features/network/certificates/authority.ts";
+import type { Certificates } from "#features/network/certificates/certificate-selection.ts";
+import { buildInstallationScript } from "#features/printers/installers/powershell-script.ts";
+import { buildShellScript, toCupsName } from "#features/printers/installers/shell-script.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 import {
-  buildShellScript,
-  toCupsName,
-} from "../../../../daemon/features/printers/installers/shell-script.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { needs } from "../../../setup/tools.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const scriptsPath = "/api/v1/queues/main/windows-scripts";
 

@@ -2,7 +2,12 @@
 // another person names a user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
 
 const password = "a long enough secret";
 

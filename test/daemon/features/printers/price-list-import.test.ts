@@ -1,9 +1,9 @@
 // Tests lists of prices as other products and spreadsheets save them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { parsePriceList, withStaleRemoved } from "../../../../daemon/features/printers/price-list-import.ts";
-import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
+import { money } from "#domain/money/money.ts";
+import { parsePriceList, withStaleRemoved } from "#features/printers/price-list-import.ts";
+import { readSheetRows } from "#test/fixtures/sheet-rows.ts";
 
 const read = async (text: string) => {
   const rows = await readSheetRows(Buffer.from(text));

@@ -1,8 +1,8 @@
 // Tests the price commands (per sheet, two-sided, and from a future date), and refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { startFurnishedApi, startTestApi } from "../../http/api-fixture.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { startFurnishedApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 test("a scheduled price is shown with its start date and can be canceled", async () => {
   await using it = await startTestApi();

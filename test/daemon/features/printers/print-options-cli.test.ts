@@ -1,10 +1,10 @@
 // Tests the commands for print options: prices of finishes and paper, and a queue's defaults.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { startFurnishedApi } from "../../http/api-fixture.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("`quoin price set` sets prices for finishing and for paper types, and clearing one list leaves the other unchanged", async () => {
   await using it = await startFurnishedApi();

@@ -2,9 +2,9 @@
 // passwords.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const password = "correct horse";
 const encryption = "battery staple";

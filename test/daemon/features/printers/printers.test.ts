@@ -1,7 +1,7 @@
 // Tests settings of printers over the API.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("a printer's opening hours, approval for confidential jobs and PIN requirement can be set and removed", async () => {
   await using it = await startFurnishedApi();

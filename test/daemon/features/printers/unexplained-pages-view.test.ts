@@ -2,10 +2,10 @@
 // pages of known jobs are not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierName, PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import type { CopierName, PriceName, PrinterName } from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const dayMs = 24 * 60 * 60_000;

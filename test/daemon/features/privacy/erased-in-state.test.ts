@@ -1,10 +1,10 @@
 // Tests that an erasure leaves alone what only looks like the erased person's login.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ErasedPeople, hashUserIdentifiers } from "../../../../daemon/books/index.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { createRecordEraser } from "../../../../daemon/features/privacy/erased-in-records.ts";
-import { withoutNames } from "../../../../daemon/features/privacy/erased-in-state.ts";
+import { ErasedPeople, hashUserIdentifiers } from "#books/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import { createRecordEraser } from "#features/privacy/erased-in-records.ts";
+import { withoutNames } from "#features/privacy/erased-in-state.ts";
 
 const user = "gone" as UserId;
 const marks = hashUserIdentifiers("box", { user, logins: ["info", "paul"], names: [], ambiguous: ["paul"] });

@@ -14,31 +14,21 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import {
-  ErasedPeople,
-  findFieldsDueForDeletion,
-  hashUserIdentifiers,
-  Keeper,
-} from "../../../../daemon/books/index.ts";
-import { type BoxId, type CommandId, type UserId, uuidTimeOf } from "../../../../daemon/domain/ids.ts";
-import type { Actor, Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { defaultRetention } from "../../../../daemon/domain/people/personal-data-retention.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { trimStore } from "../../../../daemon/upkeep/expired-record-cleanup.ts";
-import {
-  eraseUser,
-  readErasedList,
-  repeatErasures,
-  saveErasedList,
-} from "../../../../daemon/features/privacy/erasing.ts";
-import { PrivacyUpkeep } from "../../../../daemon/features/privacy/expired-data-cleanup.ts";
-import type { Clock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { openLogFiles } from "../../../../daemon/runtime/log-files.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { type BooksFixture, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
+import { ErasedPeople, findFieldsDueForDeletion, hashUserIdentifiers, Keeper } from "#books/index.ts";
+import { type BoxId, type CommandId, type UserId, uuidTimeOf } from "#domain/ids.ts";
+import type { Actor, Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { defaultRetention } from "#domain/people/personal-data-retention.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { eraseUser, readErasedList, repeatErasures, saveErasedList } from "#features/privacy/erasing.ts";
+import { PrivacyUpkeep } from "#features/privacy/expired-data-cleanup.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { openLogFiles } from "#runtime/logs/log-files.ts";
+import type { Command } from "#state/commands.ts";
+import { type BooksFixture, incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { trimStore } from "#upkeep/expired-record-cleanup.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-privacy-"));
 after(() => rmSync(root, { recursive: true }));

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { Keeper, Verifier } from "../../../../daemon/books/index.ts";
+import { Keeper, Verifier } from "#books/index.ts";
 import {
   type BoxId,
   type CommandId,
@@ -14,19 +14,19 @@ import {
   type SourceName,
   type UserId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
-import { removeLeavers } from "../../../../daemon/features/privacy/leaver-removal.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { findViolations } from "../../../../daemon/state/invariants.ts";
-import { createRecordReader } from "../../../../daemon/state/records.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { incarnation, openBooksFixture } from "../../books/books-fixture.ts";
+} from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { deriveUserId } from "#features/directories/sources/person-id.ts";
+import { removeLeavers } from "#features/privacy/leaver-removal.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { findViolations } from "#state/invariants.ts";
+import { createRecordReader } from "#state/storage/records.ts";
+import { incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-leavers-"));
 after(() => rmSync(root, { recursive: true }));

@@ -1,9 +1,9 @@
 // Tests which names from computers, and which addresses, an erasure takes for the person's own.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ErasedPeople } from "../../../../daemon/books/erased-people.ts";
-import { eraseUser } from "../../../../daemon/features/privacy/erasing.ts";
-import { listComputerNames, listUntaggedAddresses } from "../../../../daemon/features/privacy/other-names.ts";
+import { ErasedPeople } from "#books/personal-data/erased-people.ts";
+import { eraseUser } from "#features/privacy/erasing.ts";
+import { listComputerNames, listUntaggedAddresses } from "#features/privacy/other-names.ts";
 import { by, Site } from "../jobs/senders/site.ts";
 
 const findAmelie = ({ accounting }: Site) =>

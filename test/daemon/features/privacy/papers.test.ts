@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import type { Config } from "../../../../config/index.ts";
-import type { ScannerName } from "../../../../daemon/domain/ids.ts";
-import { needs } from "../../../setup/tools.ts";
-import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { Config } from "#config/index.ts";
+import type { ScannerName } from "#domain/ids.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const fetchPaper = async ({ socket }: ServedBox, name: string): Promise<string> => {
   const { status, text } = await requestApi(socket, "GET", `/api/v1/papers/${name}`);

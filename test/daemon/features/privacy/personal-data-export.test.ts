@@ -1,17 +1,17 @@
 // Tests that a user's data export includes their copies, scans, budgets and approvals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobRow, Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { maxExportedRows } from "../../../../daemon/domain/people/personal-data-retention.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
+import type { JobRow, Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { maxExportedRows } from "#domain/people/personal-data-retention.ts";
+import type { User } from "#domain/people/user.ts";
 import {
   type PersonData,
   renderPersonalDataPage,
   withoutTitles,
-} from "../../../../daemon/features/privacy/personal-data-export.ts";
-import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import { finishInTurns } from "../../../../daemon/runtime/event-loop.ts";
+} from "#features/privacy/personal-data-export.ts";
+import type { Scan } from "#features/scans/scan-store.ts";
+import { finishInTurns } from "#runtime/event-loop.ts";
 
 const at = Date.UTC(2026, 0, 5, 8);
 const user = { id: "u-1", login: "amelie", name: "Amélie", password: "a hash" } as unknown as User;

@@ -1,10 +1,10 @@
 // Tests which spellings of an erased person leave a text, and which stay because they may mean something else.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ErasedPeople, type TextKind } from "../../../../daemon/books/index.ts";
-import { eraseUser } from "../../../../daemon/features/privacy/erasing.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
+import { ErasedPeople, type TextKind } from "#books/index.ts";
+import type { UserId } from "#domain/ids.ts";
+import { eraseUser } from "#features/privacy/erasing.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 
 const by = { kind: "operator", name: "api" } as const;
 

@@ -1,12 +1,12 @@
 // Tests which batches of vouchers leave the state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxAccounting } from "../../../../daemon/accounting.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import type { Voucher, VoucherBatch } from "../../../../daemon/domain/money/voucher.ts";
-import { removeSpentVouchers } from "../../../../daemon/features/privacy/spent-vouchers.ts";
-import type { Prefix, Records } from "../../../../daemon/state/keys.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { BoxAccounting } from "#accounting.ts";
+import type { Voucher, VoucherBatch } from "#domain/money/voucher.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { removeSpentVouchers } from "#features/privacy/spent-vouchers.ts";
+import type { Prefix, Records } from "#state/storage/keys.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const now = 1_000 * dayMs;
 const longAgo = now - 366 * dayMs;

@@ -1,20 +1,20 @@
 // Tests what a recording keeps of a device that tells private things in every place.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keepEscl } from "../../../../daemon/features/recordings/kept-escl.ts";
-import { keepIppAttributes } from "../../../../daemon/features/recordings/kept-ipp.ts";
-import { keepPjl } from "../../../../daemon/features/recordings/kept-pjl.ts";
-import { keepSnmp } from "../../../../daemon/features/recordings/kept-snmp.ts";
-import { TextFilter } from "../../../../daemon/features/recordings/text-filter.ts";
-import { integer, keyword, nameValue, text, uri } from "../../../../daemon/ipp-protocol/build.ts";
-import { tags } from "../../../../daemon/ipp-protocol/message.ts";
-import { PjlReader } from "../../../../daemon/printing/printers/drivers/pjl-messages.ts";
-import { walkDevice } from "../../../../daemon/printing/printers/recording/snmp-walk.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { type CounterLayout, layouts } from "../../../fakes/copier-layouts.ts";
-import { type AgentValues, startRecordedAgent } from "../../../fakes/recorded-agent.ts";
+import { keepEscl } from "#features/recordings/kept-escl.ts";
+import { keepIppAttributes } from "#features/recordings/kept-ipp.ts";
+import { keepPjl } from "#features/recordings/kept-pjl.ts";
+import { keepSnmp } from "#features/recordings/kept-snmp.ts";
+import { TextFilter } from "#features/recordings/text-filter.ts";
+import { integer, keyword, nameValue, text, uri } from "#ipp-protocol/build.ts";
+import { tags } from "#ipp-protocol/message.ts";
+import { PjlReader } from "#printing/printers/drivers/pjl/pjl-messages.ts";
+import { walkDevice } from "#printing/printers/recording/snmp-walk.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { type CounterLayout, layouts } from "#test/fakes/copiers/copier-layouts.ts";
+import { type AgentValues, startRecordedAgent } from "#test/fakes/printers/recorded-agent.ts";
 
 async function recordAgent(values: AgentValues, filter = new TextFilter()) {
   using agent = await startRecordedAgent(values);
@@ -32,7 +32,7 @@ async function recordAgent(values: AgentValues, filter = new TextFilter()) {
     random: systemRandom,
     guard: new Guard(),
     config: { snmp },
-    secrets: { unseal: () => undefined },
+    secrets: { decrypt: () => undefined },
   };
   return keepSnmp(await walkDevice(parts, { host: "127.0.0.1" }, AbortSignal.timeout(60_000)), filter);
 }

@@ -3,20 +3,15 @@
 import assert from "node:assert/strict";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import {
-  noSums,
-  type ReportLine,
-  type ReportResult,
-  type SumsQuery,
-} from "../../../../daemon/domain/reports/report.ts";
-import { generateReportFile, streamReportFile } from "../../../../daemon/features/reports/files.ts";
-import { jobReportDefinitions } from "../../../../daemon/features/reports/job-report-definitions.ts";
-import { buildReportMail } from "../../../../daemon/features/reports/mail-texts.ts";
-import { buildJobReportTable } from "../../../../daemon/features/reports/table.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { noSums, type ReportLine, type ReportResult, type SumsQuery } from "#domain/reports/report.ts";
+import { generateReportFile, streamReportFile } from "#features/reports/files.ts";
+import { jobReportDefinitions } from "#features/reports/job-report-definitions.ts";
+import { buildReportMail } from "#features/reports/mail-texts.ts";
+import { buildJobReportTable } from "#features/reports/table.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 
 const maliciousNames = [
   "=cmd|' /C calc'!A0",

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { WrittenLedger } from "../../books/journal-fixtures.ts";
-import { startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
-import { closingOf, letters } from "../../state/limits/budget-fixtures.ts";
-import { rowId } from "../../../../daemon/domain/ids.ts";
+import { rowId } from "#domain/ids.ts";
+import { WrittenLedger } from "#test/daemon/books/journal-fixtures.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { closingOf, letters } from "#test/daemon/state/limits/budget-fixtures.ts";
 
 test("the CSV and FEC files of a closed month keep their bytes, and typed text stays text", async () => {
   await using it = await startFurnishedApi();

@@ -1,14 +1,14 @@
 // Tests closed months and moved charges over the command line and the API: what they say, and who may see what.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { previousMonth } from "../../../../daemon/domain/money/closed-month.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import type { BudgetStatementView } from "../../../../daemon/features/reports/routes/budget-statements.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { letters, setBudget } from "../../state/limits/budget-fixtures.ts";
+import { previousMonth } from "#domain/money/closed-month.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import type { BudgetStatementView } from "#features/reports/routes/budget-statements.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { letters, setBudget } from "#test/daemon/state/limits/budget-fixtures.ts";
 
 test("a budget's manager can read only that budget's statements, with or without a role", async () => {
   await using it = await startFurnishedApi();

@@ -1,9 +1,9 @@
 // Tests the commands that show, filter and mail reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { startTestApi } from "../../http/api-fixture.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
 test("CLI commands show a report, and schedule, list, send and stop its mailing", async () => {
   await using server = await startSmtpServer();

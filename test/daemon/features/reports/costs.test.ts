@@ -3,24 +3,19 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { schoolCalendar } from "../../../../daemon/domain/calendar.ts";
-import {
-  costOf,
-  noSums,
-  type PeriodsQuery,
-  type SumsQuery,
-} from "../../../../daemon/domain/reports/report.ts";
-import type { ReportView } from "../../../../daemon/features/reports/routes/reports.ts";
-import { computeCostTrend } from "../../../../daemon/features/reports/cost-trend.ts";
-import { describeBudgetYear, forecastRunningOut } from "../../../../daemon/domain/limits/budget-outlook.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { needs } from "../../../setup/tools.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { schoolCalendar } from "#domain/calendar.ts";
+import { describeBudgetYear, forecastRunningOut } from "#domain/limits/budget-outlook.ts";
+import { costOf, noSums, type PeriodsQuery, type SumsQuery } from "#domain/reports/report.ts";
+import { computeCostTrend } from "#features/reports/cost-trend.ts";
+import type { ReportView } from "#features/reports/routes/reports.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const euro = 10_000;
 const dayMs = 24 * 60 * 60_000;

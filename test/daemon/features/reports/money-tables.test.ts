@@ -2,10 +2,10 @@
 // internal ledger account.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { movements } from "../../../../daemon/domain/money/movement.ts";
-import { noSums } from "../../../../daemon/domain/reports/report.ts";
-import { reportToCsv } from "../../../../daemon/features/reports/csv.ts";
-import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
+import { movements } from "#domain/money/movement.ts";
+import { noSums } from "#domain/reports/report.ts";
+import { reportToCsv } from "#features/reports/csv.ts";
+import { transactionsTable } from "#features/reports/money-tables.ts";
 
 test("each source of credit has its own label in reports, in both languages", () => {
   const ways = Object.values(movements).map(

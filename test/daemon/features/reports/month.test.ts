@@ -1,11 +1,11 @@
 // Tests the month's cost on the home page against the sums that reports use.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Core } from "../../../../daemon/core.ts";
-import { noSums } from "../../../../daemon/domain/reports/report.ts";
-import { Overview } from "../../../../daemon/features/reports/overview.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { Core } from "#core.ts";
+import { noSums } from "#domain/reports/report.ts";
+import { Overview } from "#features/reports/overview.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /** Returns a box on 3 March 2027, whose ledger has a charge of 100 and offered pages for 10 at each of these times. */
 function boxWithPrints(times: readonly string[]) {

@@ -1,18 +1,18 @@
 // Tests mailed reports: sent once after each month, to listed addresses and to department heads.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { noSums } from "../../../../daemon/domain/reports/report.ts";
-import type { ReportMail } from "../../../../daemon/domain/reports/report-mail.ts";
-import { addReportMail } from "../../../../daemon/features/reports/report-mail-setup.ts";
-import { sendDueReports, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import type { UserId } from "#domain/ids.ts";
+import { noSums } from "#domain/reports/report.ts";
+import type { ReportMail } from "#domain/reports/report-mail.ts";
+import { addReportMail } from "#features/reports/report-mail-setup.ts";
+import { sendDueReports, sendReportNow } from "#features/reports/report-mails.ts";
+import { keys } from "#state/storage/keys.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const monthly = {

@@ -2,10 +2,10 @@
 // add credit. Nothing is suggested once the job has ended.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import type { TimelineEntry } from "../../../../daemon/http/schemas/timeline.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { TimelineEntry } from "#http/schemas/timeline.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 

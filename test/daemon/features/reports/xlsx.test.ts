@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import type { Sheet, SheetRow } from "../../../../daemon/features/reports/table.ts";
-import { XlsxFile } from "../../../../daemon/features/reports/xlsx.ts";
-import { needs } from "../../../setup/tools.ts";
+import type { Sheet, SheetRow } from "#features/reports/table.ts";
+import { XlsxFile } from "#features/reports/xlsx.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("dist-packages/openpyxl");
 const kinds = ["text", "count", "percent", "money", "decimal", "date", "time"] as const;

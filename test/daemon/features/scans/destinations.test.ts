@@ -4,24 +4,24 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import {
   isCloudServerAllowed,
   isRecipientAllowed,
   maxScanRecipients,
-} from "../../../../daemon/domain/jobs/scan-preferences.ts";
+} from "#domain/jobs/scans/scan-preferences.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   parseCloudServers,
   parseNextcloudFolder,
   parseWebdavFolder,
-} from "../../../../daemon/features/scans/typed-destinations.ts";
-import { deliverToWebdav } from "../../../../daemon/features/scans/webdav-client.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
-import { createHttpClient } from "../../../../daemon/runtime/outgoing/http-client.ts";
-import { startWebdavServer } from "../../../fakes/webdav-server.ts";
-import { needs } from "../../../setup/tools.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+} from "#features/scans/destinations/typed-destinations.ts";
+import { deliverToWebdav } from "#features/scans/destinations/webdav-client.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { createHttpClient } from "#runtime/outgoing/http-client.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { startWebdavServer } from "#test/fakes/webdav-server.ts";
+import { needs } from "#test/setup/tools.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
 test("scans reach a WebDAV folder complete and under unused names, and failures are reported", {

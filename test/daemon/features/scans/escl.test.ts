@@ -9,15 +9,19 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { PDFDocument } from "@cantoo/pdf-lib";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
-import type { ScanOptions } from "../../../../daemon/features/scans/escl-messages.ts";
-import { ScanCutOff } from "../../../../daemon/features/scans/incomplete-scans.ts";
-import { streamScanPdf } from "../../../../daemon/features/scans/scan-pdf.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
-import { type EsclScannerFake, type ScannerModel, startEsclScanner } from "../../../fakes/escl-scanner.ts";
-import { scannedPage } from "../../../fakes/scanned-page.ts";
-import { needs } from "../../../setup/tools.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { EsclScanner } from "#features/scans/escl/escl-client.ts";
+import type { ScanOptions } from "#features/scans/escl/escl-messages.ts";
+import { ScanCutOff } from "#features/scans/incomplete-scans.ts";
+import { streamScanPdf } from "#features/scans/scan-pdf.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import {
+  type EsclScannerFake,
+  type ScannerModel,
+  startEsclScanner,
+} from "#test/fakes/copiers/escl-scanner.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { needs } from "#test/setup/tools.ts";
 
 /** A clock whose pauses between requests take no time. */
 const clock: Clock = { ...systemClock, sleep: async () => undefined };

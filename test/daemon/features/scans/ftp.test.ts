@@ -5,16 +5,12 @@ import { once } from "node:events";
 import { type AddressInfo, BlockList, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import {
-  isAllowedDataAddress,
-  parseExtendedPort,
-  parsePort,
-} from "../../../../daemon/features/scans/ftp-data.ts";
-import { type FtpListenerParts, startFtpListener } from "../../../../daemon/features/scans/ftp-listener.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { needs } from "../../../setup/tools.ts";
+import { isAllowedDataAddress, parseExtendedPort, parsePort } from "#features/scans/ftp/ftp-data.ts";
+import { type FtpListenerParts, startFtpListener } from "#features/scans/ftp/ftp-listener.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { needs } from "#test/setup/tools.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, scanner, until } from "./scan-fixture.ts";
 
 const skip = needs("curl", "python3");

@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import { makerOf } from "../../../../daemon/domain/jobs/scan-owner.ts";
-import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { listScannedPages, openScan } from "../../../../daemon/features/scans/recognition/scanned-pages.ts";
-import { maxSplitScans } from "../../../../daemon/features/scans/split-scans.ts";
-import { readStatedTime } from "../../../../daemon/features/scans/stated-time.ts";
-import { buildCalibrationPdf } from "../../../../daemon/printing/printers/calibration.ts";
-import { readMailSplit } from "../../../../daemon/runtime/mail/received/split-mails.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { scannedPage } from "../../../fakes/scanned-page.ts";
+import { makerOf } from "#domain/jobs/scans/scan-owner.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
+import { listScannedPages, openScan } from "#features/scans/recognition/scanned-pages.ts";
+import { maxSplitScans } from "#features/scans/split-scans.ts";
+import { readStatedTime } from "#features/scans/stated-time.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { readMailSplit } from "#runtime/mail/received/split-mails.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, until } from "./scan-fixture.ts";
 
 const attach = (file: Uint8Array): string =>

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
-import { panelPlaceOf } from "../../../../daemon/domain/printers/copier-panel.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, scanner } from "./scan-fixture.ts";
 
 async function signInAtPanel(t: TestContext, locked: boolean, box = "here") {

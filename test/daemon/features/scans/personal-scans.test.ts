@@ -2,15 +2,15 @@
 // cluster) is allowed to read them only if it presents that user's browser session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, ScanId, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { PersonalScans, type PersonalScansParts } from "../../../../daemon/features/scans/personal-scans.ts";
-import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
-import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { BoxId, ScanId, UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { PersonalScans, type PersonalScansParts } from "#features/scans/personal-scans.ts";
+import type { Scan } from "#features/scans/scan-store.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import { tokenHash } from "#runtime/crypto/secrets.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const office = "office" as BoxId;
 const branch = "branch" as BoxId;

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Recognizer } from "../../../../daemon/features/scans/recognition/recognition-process.ts";
-import type { IncomingScan, ScansParts } from "../../../../daemon/features/scans/scans.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Recognizer } from "#features/scans/recognition/recognition-process.ts";
+import type { IncomingScan, ScansParts } from "#features/scans/scans.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 import { amelie, createScanFixture, marker, pdf, scanner, until } from "./scan-fixture.ts";
 
 const searchable = Buffer.concat([pdf, Buffer.from("with text")]);

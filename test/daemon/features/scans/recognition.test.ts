@@ -6,24 +6,20 @@ import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { degrees, PDFDocument, PDFName } from "@cantoo/pdf-lib";
-import { isBlankPage } from "../../../../daemon/features/scans/recognition/gray-page.ts";
-import type { RecognitionOptions } from "../../../../daemon/features/scans/recognition/protocol.ts";
-import { findRecognizer } from "../../../../daemon/features/scans/recognition/recognition-process.ts";
-import {
-  firstTagValue,
-  readTiffPages,
-  tiffTags,
-} from "../../../../daemon/printing/documents/convert/tiff-pages.ts";
-import { sniffFormat } from "../../../../daemon/printing/documents/format-detection.ts";
+import { isBlankPage } from "#features/scans/recognition/gray-page.ts";
+import type { RecognitionOptions } from "#features/scans/recognition/protocol.ts";
+import { findRecognizer } from "#features/scans/recognition/recognition-process.ts";
+import { firstTagValue, readTiffPages, tiffTags } from "#printing/documents/convert/pictures/tiff-pages.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
 import {
   extractText,
   joinSheets,
   letterLines,
   type SheetOptions,
   scanSheet,
-} from "../../../fixtures/scanned-text.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import { needs, toolPath } from "../../../setup/tools.ts";
+} from "#test/fixtures/scanned-text.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
 
 const skip = needs("tesseract", "tessdata/fra.traineddata", "gs", "pdftoppm", "tiff2pdf", "bwrap");
 const validator = isSweep ? toolPath("verapdf") : undefined;

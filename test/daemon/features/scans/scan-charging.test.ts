@@ -2,12 +2,12 @@
 // the scan arrives at the box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
-import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-charging.ts";
-import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { ScanBookings, type ScanBookingsParts } from "#features/scans/scan-charging.ts";
+import type { Scan } from "#features/scans/scan-store.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { Command } from "#state/commands.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /** Returns the commands that one scan from this copier's scanner causes. */
 async function commandsForScan(

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import type { ScanId, ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { isRefusal, notFound } from "../../../../daemon/domain/refusal.ts";
-import { downloadScan } from "../../../../daemon/features/scans/scan-download.ts";
-import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import type { ScansContext } from "../../../../daemon/features/scans/service.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { ScanId, ScannerName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, notFound } from "#domain/refusal.ts";
+import { downloadScan } from "#features/scans/scan-download.ts";
+import type { Scan } from "#features/scans/scan-store.ts";
+import type { ScansContext } from "#features/scans/service.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 /** Downloads one of Ann's scans. Scans of the office's scanner may only go by mail. */
 async function download(user: string, scanner: string): Promise<string> {

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
-import { ManualClock, testStart } from "../../../fakes/clock.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { ManualClock, testStart } from "#test/fakes/clock.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
 test("a stored scan is deleted after fourteen days, but not because the box's clock jumps ahead", async (t) => {

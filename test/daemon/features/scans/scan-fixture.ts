@@ -5,30 +5,30 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import type { Rights } from "../../../../daemon/domain/limits/access-right.ts";
-import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
-import type { Membership } from "../../../../daemon/domain/people/group-nesting.ts";
-import type { BoxId, ScannerName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { noScanning, type Scanning } from "../../../../daemon/domain/jobs/scan.ts";
-import { MailedScans } from "../../../../daemon/features/scans/mailed-scans.ts";
-import { joinScanFiles } from "../../../../daemon/features/scans/recognition/recognition-process.ts";
-import { ScanEvidenceLog } from "../../../../daemon/features/scans/scan-evidence.ts";
-import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
-import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
-import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
-import { parseReceivedMail } from "../../../../daemon/runtime/mail/received/received-mail.ts";
-import type { MailOutcome } from "../../../../daemon/runtime/mail/received/smtp-listener.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { createMachineTime, type FakeMachineTime } from "../../../fakes/machine-time.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { MailFailure } from "../../../../daemon/runtime/mail/mail-failure.ts";
-import type { Mail } from "../../../../daemon/runtime/mail/smtp.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
-import { DeadlineError } from "../../../runner/deadline.ts";
-import { buildDocumentFacts } from "../../state/school.ts";
+import type { BoxId, ScannerName, TerminalName, UserId } from "#domain/ids.ts";
+import { noScanning, type Scanning } from "#domain/jobs/scans/scan.ts";
+import type { Rights } from "#domain/limits/access-right.ts";
+import type { Membership } from "#domain/people/group-nesting.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { refuse } from "#domain/refusal.ts";
+import { MailedScans } from "#features/scans/mailed-scans.ts";
+import { joinScanFiles } from "#features/scans/recognition/recognition-process.ts";
+import { ScanEvidenceLog } from "#features/scans/scan-evidence.ts";
+import { ScanStore } from "#features/scans/scan-store.ts";
+import { Scans, type ScansParts } from "#features/scans/scans.ts";
+import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { MailFailure } from "#runtime/mail/mail-failure.ts";
+import { parseReceivedMail } from "#runtime/mail/received/received-mail.ts";
+import type { MailOutcome } from "#runtime/mail/received/smtp-listener.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { buildDocumentFacts } from "#test/daemon/state/school.ts";
+import { createMachineTime, type FakeMachineTime } from "#test/fakes/machine-time.ts";
+import { DeadlineError } from "#test/runner/deadline.ts";
 
 export const amelie = "u-amelie" as UserId;
 export const hugo = "u-hugo" as UserId;
@@ -126,7 +126,7 @@ export async function createScanFixture(
       language: () => "en",
       keepDays: () => 14,
       holds: await HoldTimes.open({ clock, time, log }, `${directory}.json`, { trustsDates: true }),
-      secrets: { unseal: (text) => text },
+      secrets: { decrypt: (text) => text },
       mailer: { isSetUp: true, sendUnstored: async (mail) => made.mailFails ?? void made.mails.push(mail) },
       inspect: async (format, _open, _bytes, signal) => {
         if (made.isCountStuck) await once(signal, "abort");

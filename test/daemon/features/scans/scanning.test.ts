@@ -1,7 +1,7 @@
 // Tests scan destinations. A stored password is sent only to the file server that it was entered for.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("a stored password is never sent to a different file server", async () => {
   await using it = await startFurnishedApi();

@@ -5,19 +5,19 @@ import { mkdir, readdir, readFile } from "node:fs/promises";
 import { BlockList } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import type { Scans } from "../../../../daemon/features/scans/scans.ts";
-import { TerminalScans } from "../../../../daemon/features/scans/terminal-scans.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
-import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
-import { scannedPage } from "../../../fakes/scanned-page.ts";
-import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
-import { serverOf } from "../../../../daemon/domain/jobs/scan.ts";
-import { freePort } from "../../../fakes/free-port.ts";
-import { needs } from "../../../setup/tools.ts";
+import { serverOf } from "#domain/jobs/scans/scan.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Scan } from "#features/scans/scan-store.ts";
+import type { Scans } from "#features/scans/scans.ts";
+import { TerminalScans } from "#features/scans/terminal-scans.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { readBodyText } from "#runtime/network/whole-body.ts";
+import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { type FileServer, startFileServer } from "#test/fakes/smbd.ts";
+import { needs } from "#test/setup/tools.ts";
 import {
   amelie,
   createScanFixture,

@@ -1,9 +1,9 @@
 // Tests the first-run routes: printer discovery, network settings and tests, and the clock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { suggestUnusedName } from "../../../../daemon/domain/unused-name.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { refuse } from "#domain/refusal.ts";
+import { suggestUnusedName } from "#domain/unused-name.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const nearbyPrinters = [
   {

@@ -1,13 +1,13 @@
 // Tests how cluster-wide settings appear at a box that may not change them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { handlers } from "../../../../daemon/features/settings/handlers.ts";
-import type { SettingsView } from "../../../../daemon/features/settings/routes/settings.ts";
-import type { Browser } from "../../../../daemon/http/cookies-and-csrf.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { box } from "../../state/world.ts";
+import { money } from "#domain/money/money.ts";
+import { handlers } from "#features/settings/handlers.ts";
+import type { SettingsView } from "#features/settings/routes/settings.ts";
+import type { Browser } from "#http/cookies-and-csrf.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 

@@ -1,28 +1,22 @@
 // Tests signing in, and all the limits on guessing.
-import type { SecurityEvent } from "../../../../daemon/runtime/security-events.ts";
-import {
-  rememberSignedInBrowser,
-  type TryOrigin,
-} from "../../../../daemon/features/sign-in/known-browsers.ts";
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { lockedUntil, withWrongTry } from "../../../../daemon/domain/access/sign-in-lockout.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import {
-  createSignIn,
-  type SignIn,
-  wrongCardSecretMs,
-} from "../../../../daemon/features/sign-in/credential-check.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { openSecrets, type Secrets } from "../../../../daemon/runtime/secrets.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { lockedUntil, withFailedAttempt } from "#domain/access/sign-in-lockout.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { createSignIn, type SignIn, wrongCardSecretMs } from "#features/sign-in/credential-check.ts";
+import { rememberSignedInBrowser, type TryOrigin } from "#features/sign-in/known-browsers.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { openSecrets, type Secrets } from "#runtime/crypto/secrets.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { SecurityEvent } from "#runtime/logs/security-events.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { AccountingDouble } from "../people/accounting-double.ts";
 
 const from = (address: string): TryOrigin => ({ at: "sign-in-page", address });
@@ -380,7 +374,7 @@ test("setting the clock back a day does not extend a 15-minute lockout", () => {
   const limit = { most: 5, withinMs: 15 * minute };
   const now = Date.UTC(2026, 10, 22);
   let lock = { tries: [] as readonly number[] };
-  for (let i = 0; i < 5; i++) lock = withWrongTry(lock, limit, now + i);
+  for (let i = 0; i < 5; i++) lock = withFailedAttempt(lock, limit, now + i);
   assert.equal(lockedUntil(lock, limit, now + minute), now + 15 * minute);
   assert.equal(lockedUntil(lock, limit, now - 5 * minute), now + 15 * minute);
   assert.equal(lockedUntil(lock, limit, now - 24 * 60 * minute), undefined);

@@ -1,25 +1,26 @@
 // Tests signing in with a password from a user directory. The directory checks the password, and the box
 // caches it for a week. The passwords of users who have a role, such as administrators, are not cached.
-import type { TryOrigin } from "../../../../daemon/features/sign-in/known-browsers.ts";
+
 import assert from "node:assert/strict";
-import { mkdtemp, readdir, readFile, writeFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { createPasswordDirectories } from "../../../../daemon/features/directories/ldap-password-check.ts";
-import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { createPasswordDirectories } from "#features/directories/ldap-password-check.ts";
+import { createSignIn, type SignIn } from "#features/sign-in/credential-check.ts";
 import {
   DirectoryPasswords,
   type PasswordVerdict,
   passwordCacheMs,
-} from "../../../../daemon/features/sign-in/directory-passwords.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+} from "#features/sign-in/directory-passwords.ts";
+import type { TryOrigin } from "#features/sign-in/known-browsers.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { AccountingDouble } from "../people/accounting-double.ts";
 
 const from = (address: string): TryOrigin => ({ at: "sign-in-page", address });
@@ -210,7 +211,7 @@ test("a directory that does not answer is not asked again for half a minute", as
   const directories = createPasswordDirectories({
     clock,
     log: createLog({ level: "error" }),
-    secrets: { unseal: (text) => text },
+    secrets: { decrypt: (text) => text },
     accounting: { query: () => ({ kind: "directory", options }) } as unknown as Parameters<
       typeof createPasswordDirectories
     >[0]["accounting"],

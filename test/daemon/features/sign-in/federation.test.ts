@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { verify, X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
-import type { ProviderName } from "../../../../daemon/domain/ids.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { listOf, serveList, signList } from "../../../fakes/federation.ts";
-import { createIdentity, type SamlProvider, startSamlProvider } from "../../../fakes/saml-provider.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import { keys } from "#state/storage/keys.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { listOf, serveList, signList } from "#test/fakes/sign-in/federation.ts";
+import { createIdentity, type SamlProvider, startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { enter, setUp, type Visitor } from "./sign-in-services-fixture.ts";
 
 const messageIn = ({ searchParams }: URL): string =>

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
-import type { CommandId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import { signInBrowser } from "../../http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+import type { CommandId, PrinterName, UserId } from "#domain/ids.ts";
+import { signInBrowser } from "#test/daemon/http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 
 /** Ann and the boss each have a document waiting. `key` may change people, and release nothing. */
 async function startSchool() {

@@ -1,14 +1,14 @@
 // Tests that a credential set by somebody with fewer rights does not open a role that is given later.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { signInBrowser } from "../../http/api-fixture.ts";
+import { signInBrowser } from "#test/daemon/http/api-fixture.ts";
 import {
   ask,
   type Caller,
   chosenPassword,
   must,
   startWithTwoAdministrators,
-} from "../../http/safeguards-fixture.ts";
+} from "#test/daemon/http/safeguards-fixture.ts";
 
 const listsUsers = async (caller: Caller): Promise<number> => (await ask(caller, "GET /users")).status;
 const listFindings = async (caller: Caller): Promise<string[]> =>

@@ -1,14 +1,14 @@
 // Tests patrons' sign-in at the stand-ins of seven library systems.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { parseClientCertificate } from "../../../../config/index.ts";
-import { describeLibraryProblem } from "../../../../daemon/features/diagnosis/services/library-service.ts";
-import { encodeAs } from "../../../../daemon/features/sign-in/library/sip-charsets.ts";
-import { parsePatronAnswer } from "../../../../daemon/features/sign-in/library/sip-messages.ts";
-import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-authorities.ts";
-import { createSelfSigned } from "../../../fakes/clouds/self-signed.ts";
-import { startLibrarySystem } from "../../../fakes/library-systems/index.ts";
-import { operator } from "../../state/school.ts";
+import { parseClientCertificate } from "#config/index.ts";
+import { describeLibraryProblem } from "#features/diagnosis/services/library-service.ts";
+import { encodeAs } from "#features/sign-in/library/sip-charsets.ts";
+import { parsePatronAnswer } from "#features/sign-in/library/sip-messages.ts";
+import { setSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
+import { operator } from "#test/daemon/state/school.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { startLibrarySystem } from "#test/fakes/library-systems/index.ts";
 import { nameOf, startSignIn } from "./library-sign-in.ts";
 
 async function setUp(t: TestContext, ...[name, switches]: Parameters<typeof startLibrarySystem>) {

@@ -3,20 +3,15 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
-import {
-  type FakeLibrary,
-  type FakePatron,
-  sipAccount,
-  startLibrarySystem,
-} from "../../../../daemon/demo/library-system.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { librarySilenceMs } from "../../../../daemon/features/sign-in/library/library-system.ts";
-import { libraryTimeoutMs } from "../../../../daemon/features/sign-in/library/sip-connection.ts";
-import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-authorities.ts";
-import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { createSelfSigned } from "../../../fakes/clouds/self-signed.ts";
-import { amelie, buildDocumentFacts, hall, jobOf, operator } from "../../state/school.ts";
+import { type FakeLibrary, type FakePatron, sipAccount, startLibrarySystem } from "#demo/library-system.ts";
+import type { User } from "#domain/people/user.ts";
+import { librarySilenceMs } from "#features/sign-in/library/library-system.ts";
+import { libraryTimeoutMs } from "#features/sign-in/library/sip-connection.ts";
+import { setSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { keys } from "#state/storage/keys.ts";
+import { amelie, buildDocumentFacts, hall, jobOf, operator } from "#test/daemon/state/school.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
 import { barcode, nameOf, startSignIn } from "./library-sign-in.ts";
 
 async function setUp(t: TestContext, dialect: FakeLibrary["dialect"] = "sipserver") {
@@ -53,7 +48,7 @@ for (const dialect of ["sipserver", "koha"] as const)
     assert.deepEqual(world.breaches(), []);
   });
 
-test("an empty PIN, a bar or a line's end is never sent, and wrong tries lock the barcode", async (t) => {
+test("an empty PIN, a bar or a line's end is never sent, and failed attempts lock the barcode", async (t) => {
   const { enter, server } = await setUp(t, "koha");
   for (const login of [`${barcode}|AD4711`, `${barcode}\r99`])
     assert.equal(await enter(login), "sign-in-failed");

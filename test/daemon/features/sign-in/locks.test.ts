@@ -1,10 +1,10 @@
 // Tests the limits through the API: known browsers, the list of locks and who may lift them, common passwords.
-import { keys } from "../../../../daemon/state/keys.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createSignIn, type SignIn } from "#features/sign-in/credential-check.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   type ApiAnswer,
   type Endpoint,
@@ -12,7 +12,8 @@ import {
   type ServedBox,
   signInBrowser,
   startTestApi,
-} from "../../http/api-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 
 const password = "a long enough secret";
 

@@ -1,9 +1,9 @@
 // Tests what is believed of a federation's signed list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readSamlMetadata } from "../../../../daemon/features/sign-in/providers/metadata-reader.ts";
-import { listOf, signList } from "../../../fakes/federation.ts";
-import { createIdentity, describeSamlProvider } from "../../../fakes/saml-provider.ts";
+import { readSamlMetadata } from "#features/sign-in/providers/metadata-reader.ts";
+import { listOf, signList } from "#test/fakes/sign-in/federation.ts";
+import { createIdentity, describeSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 
 const [federation, stranger] = await Promise.all([createIdentity(), createIdentity()]);
 const issuer = "https://idp.school.example/sso";

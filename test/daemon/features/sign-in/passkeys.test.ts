@@ -1,17 +1,23 @@
-// Tests passkeys as a second factor and as a fresh proof, through the API.
+// Tests passkeys as a second factor and as re-authentication, through the API.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { challengeValidMs } from "../../../../daemon/domain/access/passkey.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { listTrustedOrigins } from "../../../../daemon/features/sign-in/passkeys/trusted-origin.ts";
-import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-reauthentication.ts";
-import { SecondFactors } from "../../../../daemon/features/sign-in/second-factor.ts";
-import { fromBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { type Circumstances, FakeAuthenticator } from "../../../fakes/authenticator.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { cookieOf, type Endpoint, requestApi, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
+import { challengeValidMs } from "#domain/access/passkey.ts";
+import type { UserId } from "#domain/ids.ts";
+import { refuse } from "#domain/refusal.ts";
+import { listTrustedOrigins } from "#features/sign-in/passkeys/trusted-origin.ts";
+import { reauthenticationValidMs } from "#features/sign-in/recent-reauthentication.ts";
+import { SecondFactors } from "#features/sign-in/second-factor.ts";
+import { fromBase32, totpCodeAt, totpPeriodAt } from "#features/sign-in/totp.ts";
+import {
+  cookieOf,
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startTestApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { type Circumstances, FakeAuthenticator } from "#test/fakes/sign-in/authenticator.ts";
 
 const password = "a long enough secret";
 const ann = "u-ann" as UserId;

@@ -1,10 +1,10 @@
 // Tests single sign-on at a place that has a public address.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCasServer } from "../../../fakes/cas-server.ts";
-import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
-import { startSamlProvider } from "../../../fakes/saml-provider.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { startCasServer } from "#test/fakes/sign-in/cas-server.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
+import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { enter, logIn, setUp, Visitor } from "./sign-in-services-fixture.ts";
 
 test("a single sign-on that begins at the box's own name goes on at the public address", async (t) => {

@@ -1,9 +1,9 @@
 // Tests OpenID Connect against the certified provider `oidc-provider`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asksForPassword, FormBrowser } from "../../../e2e/identity-providers/form-browser.ts";
-import { logInAtOidcProvider, startRealOidcProvider } from "../../../e2e/identity-providers/oidc-provider.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { asksForPassword, FormBrowser } from "#test/e2e/identity-providers/form-browser.ts";
+import { logInAtOidcProvider, startRealOidcProvider } from "#test/e2e/identity-providers/oidc-provider.ts";
 import { setUp } from "./sign-in-services-fixture.ts";
 
 const people = {

@@ -3,14 +3,19 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { stickNetworkName } from "../../../../daemon/domain/access/place-networks.ts";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { checkRecoveryCode } from "../../../../daemon/features/diagnosis/findings/people.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { signInBrowser } from "../../http/api-fixture.ts";
-import { ask, chosenPassword, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { sendMailOrder } from "../../../../daemon/features/notifications/index.ts";
+import { stickNetworkName } from "#domain/access/place-networks.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { checkRecoveryCode } from "#features/diagnosis/findings/people.ts";
+import { sendMailOrder } from "#features/notifications/index.ts";
+import { keys } from "#state/storage/keys.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser } from "#test/daemon/http/api-fixture.ts";
+import {
+  ask,
+  chosenPassword,
+  must,
+  startWithTwoAdministrators,
+} from "#test/daemon/http/safeguards-fixture.ts";
 
 async function startSite() {
   const site = await startWithTwoAdministrators();
@@ -76,7 +81,7 @@ test("a recovery code ends with the next one, and with its owner's role", async 
   assert.equal(site.isAskedForCode(), true);
 });
 
-test("only an administrator with a fresh proof makes a recovery code", async () => {
+test("only an administrator with re-authentication makes a recovery code", async () => {
   await using site = await startSite();
   const technician = await signInBrowser(site.it, "tess", ["technician"]);
   assert.equal((await ask(technician, "POST /me/recovery-code")).json.code, "recovery-no-administrator");

@@ -3,21 +3,21 @@
 // accept.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ProviderName, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { ProviderName, UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   checkAnswerAtVoter,
   type SignInProof,
   serveSignIn,
   signInAtVoter,
   signInAtVoters,
-} from "../../../../daemon/features/sign-in/remote-sign-in.ts";
-import { SecondFactors } from "../../../../daemon/features/sign-in/second-factor.ts";
-import { fromBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
-import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
-import { FakeAuthenticator } from "../../../fakes/authenticator.ts";
-import { startCasServer } from "../../../fakes/cas-server.ts";
-import { testStart } from "../../../fakes/clock.ts";
+} from "#features/sign-in/remote-sign-in.ts";
+import { SecondFactors } from "#features/sign-in/second-factor.ts";
+import { fromBase32, totpCodeAt, totpPeriodAt } from "#features/sign-in/totp.ts";
+import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
+import { testStart } from "#test/fakes/clock.ts";
+import { FakeAuthenticator } from "#test/fakes/sign-in/authenticator.ts";
+import { startCasServer } from "#test/fakes/sign-in/cas-server.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const amelie = "u-amelie" as UserId;

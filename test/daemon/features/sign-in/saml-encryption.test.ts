@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
-import { decryptXml } from "../../../../daemon/features/sign-in/providers/xml-decryption.ts";
-import { startSamlProvider } from "../../../fakes/saml-provider.ts";
-import { type Encryption, encryptXml, keycloakDefault } from "../../../fakes/xml-encryption.ts";
-import { requestApi } from "../../http/api-fixture.ts";
+import { decryptXml } from "#features/sign-in/providers/xml-decryption.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
+import { type Encryption, encryptXml, keycloakDefault } from "#test/fakes/sign-in/xml-encryption.ts";
 import { enter, setUp } from "./sign-in-services-fixture.ts";
 
 const { publicKey, privateKey } = generateKeyPairSync("rsa", {

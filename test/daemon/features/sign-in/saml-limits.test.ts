@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import type { SignInRequest } from "../../../../daemon/features/sign-in/providers/protocol.ts";
-import { saml } from "../../../../daemon/features/sign-in/providers/saml.ts";
-import { startSamlProvider } from "../../../fakes/saml-provider.ts";
+import type { SignInRequest } from "#features/sign-in/providers/protocol.ts";
+import { saml } from "#features/sign-in/providers/saml.ts";
+import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { enter, setUp } from "./sign-in-services-fixture.ts";
 
 const request = {

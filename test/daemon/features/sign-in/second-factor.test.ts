@@ -1,19 +1,11 @@
 // Tests two-factor sign-in with authenticator codes and recovery codes, each of which works once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-reauthentication.ts";
-import { withoutProtectedRoles } from "../../../../daemon/features/sign-in/second-factor.ts";
-import {
-  findTotpPeriod,
-  fromBase32,
-  toBase32,
-  totpCodeAt,
-  totpPeriodAt,
-} from "../../../../daemon/features/sign-in/totp.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock, testStart } from "../../../fakes/clock.ts";
+import { defined } from "#domain/defined.ts";
+import type { User } from "#domain/people/user.ts";
+import { reauthenticationValidMs } from "#features/sign-in/recent-reauthentication.ts";
+import { withoutProtectedRoles } from "#features/sign-in/second-factor.ts";
+import { findTotpPeriod, fromBase32, toBase32, totpCodeAt, totpPeriodAt } from "#features/sign-in/totp.ts";
 import {
   type ApiAnswer,
   type Endpoint,
@@ -21,8 +13,10 @@ import {
   type ServedBox,
   signInBrowser,
   startTestApi,
-} from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock, testStart } from "#test/fakes/clock.ts";
 
 const password = "a long enough secret";
 const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>

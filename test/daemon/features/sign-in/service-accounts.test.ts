@@ -1,8 +1,8 @@
 // Tests whom a sign-in service may sign in: one account for each person, and operators only if it is trusted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
 const email = "amelie@school.example";

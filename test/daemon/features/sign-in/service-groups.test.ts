@@ -1,10 +1,10 @@
 // Tests the groups and the department that a sign-in brings, and the fence of its domain.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+import type { ProviderName, SourceName, UserId } from "#domain/ids.ts";
+import { keys } from "#state/storage/keys.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
 async function startWithService(t: TestContext, settings: object) {

@@ -1,7 +1,7 @@
-// Tests the fresh proof of a user who signs in through a service and has no password on the box.
+// Tests the re-authentication of a user who signs in through a service and has no password on the box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCasServer } from "../../../fakes/cas-server.ts";
+import { startCasServer } from "#test/fakes/sign-in/cas-server.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
 test("re-authentication by single sign-on forces a new login, and refuses another user's login or a reused one", async (t) => {

@@ -1,9 +1,14 @@
 // Tests how long a browser stays signed in, who can end that, and which passwords open a session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { type Endpoint, requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { hourMs } from "#domain/time-units.ts";
+import {
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const isSignedIn = async (browser: Endpoint): Promise<boolean> =>
   (await requestApi(browser, "GET", "/api/v1/session")).status === 200;

@@ -1,10 +1,10 @@
 // A box that offers sign-in services, and a browser that travels between the two.
 import assert from "node:assert/strict";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { noCertificates } from "../../../fakes/certificates.ts";
-import { readDateOfPeers } from "../../../fakes/clock.ts";
-import { type ApiAnswer, requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { type ApiAnswer, requestApi, type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { noCertificates } from "#test/fakes/certificates.ts";
+import { readDateOfPeers } from "#test/fakes/clock.ts";
 
 /** A simulated browser that keeps cookies and does not follow redirects. */
 export class Visitor {

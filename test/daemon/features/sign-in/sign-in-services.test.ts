@@ -2,17 +2,17 @@
 // every response that must be rejected.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { providerSignInTimeoutMs } from "../../../../daemon/domain/access/identity-provider.ts";
-import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { encodeSignInState } from "../../../../daemon/features/sign-in/providers/state.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { macOf } from "../../../fakes/api-box.ts";
-import { startCasServer } from "../../../fakes/cas-server.ts";
-import { readDateOfPeers } from "../../../fakes/clock.ts";
-import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
-import { startSamlProvider } from "../../../fakes/saml-provider.ts";
-import { type ApiAnswer, requestApi, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
+import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
+import type { ProviderName, SourceName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { encodeSignInState } from "#features/sign-in/providers/state.ts";
+import { keys } from "#state/storage/keys.ts";
+import { type ApiAnswer, requestApi, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { macOf } from "#test/fakes/api/api-box.ts";
+import { readDateOfPeers } from "#test/fakes/clock.ts";
+import { startCasServer } from "#test/fakes/sign-in/cas-server.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
+import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
 test("a CAS single sign-on ticket signs its user in once, and logging out at the CAS server ends the session", async (t) => {

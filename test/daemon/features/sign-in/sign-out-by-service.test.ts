@@ -1,9 +1,9 @@
 // Tests that an OpenID Connect or SAML service can end a session at the box, and that nobody else can.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readDateOfPeers } from "../../../fakes/clock.ts";
-import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
-import { startSamlProvider } from "../../../fakes/saml-provider.ts";
+import { readDateOfPeers } from "#test/fakes/clock.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
+import { startSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
 test("OpenID Connect: the provider ends a session from server to server, by a token that only it can sign", async (t) => {

@@ -1,11 +1,11 @@
 // Tests the limits of what a box remembers of pages. Claims and guesses test what follows from it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { SignedInPeople } from "../../../../daemon/features/sign-in/signed-in-addresses.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { UserId } from "#domain/ids.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { SignedInPeople } from "#features/sign-in/signed-in-addresses.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const sessionOf = (login: string) => ({ user: login as UserId, id: `session of ${login}` });
 const createLog = (): SignedInPeople => new SignedInPeople(fakeBox(new ManualClock()).deps);

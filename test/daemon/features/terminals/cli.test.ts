@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { test } from "node:test";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { boxProgram } from "../../../runner/box-program.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { boxProgram } from "#test/runner/box-program.ts";
 
 const main = boxProgram();
 const timeoutMs = 20_000;

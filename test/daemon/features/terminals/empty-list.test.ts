@@ -1,9 +1,9 @@
 // Tests when a card with nothing to print leaves the copier shut.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { keepsCopierShut } from "../../../../daemon/features/terminals/empty-list.ts";
+import type { TerminalName, UserId } from "#domain/ids.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { keepsCopierShut } from "#features/terminals/empty-list.ts";
 import { Site } from "../jobs/senders/site.ts";
 
 test("somebody whose job may be the one without an owner does not get an open copier", () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { renderUnicodeCompact } from "uqr";
-import { renderMonitorPage } from "../../../../daemon/features/terminals/cli/monitor-page.ts";
+import { renderMonitorPage } from "#features/terminals/cli/monitor-page.ts";
 
 const link = "https://192.168.100.200/admin#code=ABCDE-23467";
 const sentence =

@@ -1,7 +1,7 @@
 // Tests how devices are sorted into places.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sortIntoPlaces } from "../../../../daemon/features/terminals/site/places.ts";
+import { sortIntoPlaces } from "#features/terminals/site/places.ts";
 
 test("each printer and copier stands in one place, and a box in each place that it serves", () => {
   const terminal = { version: 1, screens: 0, devices: [], box: "one" };

@@ -1,8 +1,8 @@
 // Tests that a reader profile stays while a device of another box uses it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { removeReaderProfile } from "../../../../daemon/features/terminals/device-settings.ts";
-import { operator } from "../../state/school.ts";
+import { removeReaderProfile } from "#features/terminals/device-settings.ts";
+import { operator } from "#test/daemon/state/school.ts";
 import { fakeThreeBoxes } from "../diagnosis/three-boxes.ts";
 
 test("a reader profile that another box uses is removed only after that box", async () => {

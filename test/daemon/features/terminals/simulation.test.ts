@@ -1,8 +1,8 @@
 // Tests that a box without simulated devices refuses the demo's simulation routes for every caller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Simulation } from "../../../../daemon/features/terminals/simulation.ts";
-import { bindScreen, requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { Simulation } from "#features/terminals/simulation.ts";
+import { bindScreen, requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const routes = [
   ["GET", "/api/v1/kiosk/simulation", undefined],

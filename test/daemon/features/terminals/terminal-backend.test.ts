@@ -1,11 +1,11 @@
 // Tests the terminal service: whose documents it lists, and which may be printed with a card alone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Printer, Terminal } from "../../../../daemon/domain/printers/printing.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { createTerminalService } from "../../../../daemon/features/terminals/terminal-backend.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { PrinterName, TerminalName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Printer, Terminal } from "#domain/printers/printing.ts";
+import { createTerminalService } from "#features/terminals/terminal-backend.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 

@@ -1,22 +1,22 @@
 // Fixture: a terminal with the real visits, copier and payment code, beside scripted devices, on a manual clock.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import { neverCutOff } from "../../../../daemon/domain/boxes/offline-status.ts";
-import type { TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
-import { Visits } from "../../../../daemon/features/people/visits.ts";
-import type { SignIn } from "../../../../daemon/features/sign-in/index.ts";
-import { WalkUpPoints } from "../../../../daemon/features/terminals/walk-up/walk-up-points.ts";
-import { PaymentDevices } from "../../../../daemon/features/tills/devices/payment-devices.ts";
-import { WalkUpVisits } from "../../../../daemon/features/tills/devices/walk-up-visits.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import type { TerminalService } from "../../../../daemon/terminals/terminal-service-interface.ts";
-import { createTerminal, toTerminalKey } from "../../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../../daemon/terminals/text-screen.ts";
-import type { CashControls } from "../../../../devices/cash.ts";
-import type { CardPayControls } from "../../../../devices/cashless.ts";
-import { MemoryService } from "../../terminals/memory-service.ts";
+import type { CashControls } from "#devices/cash.ts";
+import type { CardPayControls } from "#devices/cashless.ts";
+import { neverCutOff } from "#domain/boxes/offline-status.ts";
+import type { TerminalName } from "#domain/ids.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import { Visits } from "#features/people/visits.ts";
+import type { SignIn } from "#features/sign-in/index.ts";
+import { WalkUpPoints } from "#features/terminals/walk-up/walk-up-points.ts";
+import { PaymentDevices } from "#features/tills/devices/payment-devices.ts";
+import { WalkUpVisits } from "#features/tills/devices/walk-up-visits.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { createTerminal, toTerminalKey } from "#terminals/terminal.ts";
+import type { TerminalService } from "#terminals/terminal-service-interface.ts";
+import { drawTextScreen } from "#terminals/text/text-screen.ts";
+import { MemoryService } from "#test/daemon/terminals/memory-service.ts";
 import { goodTrial, startCopierBox } from "../copiers/copier-fixture.ts";
 
 export const hall = "hall" as TerminalName;

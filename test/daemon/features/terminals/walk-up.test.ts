@@ -1,14 +1,14 @@
 // Tests photocopies without an account: paying by coins, bank card or phone, change, vouchers and the receipt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { maxVisits } from "../../../../daemon/domain/people/visit.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { readCopierTicket } from "../../../../daemon/features/terminals/walk-up/links.ts";
-import { voucherIndex } from "../../../../daemon/features/vouchers/index.ts";
-import { setPlaceUsage } from "../../../../daemon/words/place-usage.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { maxVisits } from "#domain/people/visit.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { readCopierTicket } from "#features/terminals/walk-up/links.ts";
+import { voucherIndex } from "#features/vouchers/index.ts";
+import { setPlaceUsage } from "#words/place-usage.ts";
 import { goodTrial } from "../copiers/copier-fixture.ts";
 import { hall, startWalkUp } from "./walk-up-fixture.ts";
 

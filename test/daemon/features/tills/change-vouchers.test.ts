@@ -1,18 +1,18 @@
 // Tests vouchers at the cash desk: change is paid out once, and nothing that was sold or given becomes cash.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { listVat } from "../../../../daemon/domain/money/vat.ts";
-import { totalAmount } from "../../../../daemon/domain/sum.ts";
-import { deriveLeftoverVoucherCode } from "../../../../daemon/features/vouchers/index.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { listVat } from "#domain/money/vat.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { deriveLeftoverVoucherCode } from "#features/vouchers/index.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   cookieOf,
   type Endpoint,
   requestApi,
   signInBrowser,
   startFurnishedApi,
-} from "../../http/api-fixture.ts";
+} from "#test/daemon/http/api-fixture.ts";
 
 /** Two desks that may pay out, each with 20.00, where VAT of 20 % is due with payments. */
 async function startDesks() {

@@ -8,17 +8,14 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import { openBooks } from "../../../../daemon/books/index.ts";
-import type { CommandId, TillName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { buildYearArchive } from "../../../../daemon/features/credit/yearly-ledger-archive.ts";
-import { closeEndedTillPeriods } from "../../../../daemon/features/tills/period-closing.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { openBooks } from "#books/index.ts";
+import { findArchiveSpan } from "#books/queries.ts";
+import type { CommandId, TillName, UserId } from "#domain/ids.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { buildYearArchive } from "#features/credit/yearly-ledger-archive.ts";
+import { closeEndedTillPeriods } from "#features/tills/period-closing.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import {
   type ApiAnswer,
   type Endpoint,
@@ -26,9 +23,12 @@ import {
   signInBrowser,
   startFurnishedApi,
   startTestApi,
-} from "../../http/api-fixture.ts";
-import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
-import { needs } from "../../../setup/tools.ts";
+} from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { needs } from "#test/setup/tools.ts";
 
 let key = 0;
 const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer> =>

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openDiskKey } from "../../../../daemon/features/updates/disk-key.ts";
+import { openDiskKey } from "#features/updates/disk-key.ts";
 
 test("the disk encryption recovery key can be read until the box is told to delete its copy, and never afterwards", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-disk-"));

@@ -5,15 +5,12 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { type BlockDevice, findInnerDisks } from "../../../../daemon/features/updates/inner-disks.ts";
-import {
-  installationMark,
-  parseMachineRequest,
-} from "../../../../daemon/features/updates/updater-requests.ts";
-import { openUpdates, type UpdateParts } from "../../../../daemon/features/updates/updates.ts";
-import { readBootId } from "../../../../daemon/runtime/machine.ts";
-import { FakeAppliance } from "../../../fakes/appliance.ts";
+import { refuse } from "#domain/refusal.ts";
+import { type BlockDevice, findInnerDisks } from "#features/updates/inner-disks.ts";
+import { installationMark, parseMachineRequest } from "#features/updates/updater-requests.ts";
+import { openUpdates, type UpdateParts } from "#features/updates/updates.ts";
+import { readBootId } from "#runtime/machine.ts";
+import { FakeAppliance } from "#test/fakes/appliance.ts";
 
 const blank = {
   tran: null,

@@ -5,25 +5,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import type { TestContext } from "node:test";
-import type { PeerCall, PeerHandler } from "../../../../cluster/peer-server.ts";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { checkRollout } from "../../../../daemon/features/diagnosis/findings/updates.ts";
-import type { DiagnosisContext } from "../../../../daemon/features/diagnosis/service.ts";
-import { type MemberParts, RolloutMember } from "../../../../daemon/features/updates/rollout-member.ts";
-import { openRollouts, type Rollouts } from "../../../../daemon/features/updates/rollouts.ts";
-import { SharedFiles } from "../../../../daemon/features/updates/shared-files.ts";
-import { openUpdates } from "../../../../daemon/features/updates/updates.ts";
-import {
-  checkOtherVoters,
-  serveSteadiness,
-  type UpdatePeers,
-} from "../../../../daemon/features/updates/voter-check.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import { FakeAppliance, firstRelease } from "../../../fakes/appliance.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { box as founder, World } from "../../state/world.ts";
+import type { PeerCall, PeerHandler } from "#cluster/peers/peer-server.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { checkRollout } from "#features/diagnosis/findings/updates.ts";
+import type { DiagnosisContext } from "#features/diagnosis/service.ts";
+import { type MemberParts, RolloutMember } from "#features/updates/rollout-member.ts";
+import { openRollouts, type Rollouts } from "#features/updates/rollouts.ts";
+import { SharedFiles } from "#features/updates/shared-files.ts";
+import { openUpdates } from "#features/updates/updates.ts";
+import { checkOtherVoters, serveSteadiness, type UpdatePeers } from "#features/updates/voter-check.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import { box as founder, World } from "#test/daemon/state/world.ts";
+import { FakeAppliance, firstRelease } from "#test/fakes/appliance.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 interface BoxOptions extends Partial<Pick<BoxRecord, "role" | "level">> {
   readonly isPackage?: true;

@@ -2,19 +2,16 @@
 // broken ones.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { startTrialSelfTest } from "../../../../daemon/features/updates/trial-self-test.ts";
-import type { UpdateState } from "../../../../daemon/features/updates/updater-requests.ts";
-import { findConversionTools } from "../../../../daemon/printing/documents/convert/installed-converters.ts";
-import {
-  createInspection,
-  type Inspection,
-} from "../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { runDocumentSelfTest } from "../../../../daemon/printing/documents/self-test.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { until } from "../../../e2e/box-process.ts";
-import { needs } from "../../../setup/tools.ts";
-import { createTestConversion } from "../../printing/documents/convert/conversion-fixture.ts";
+import { startTrialSelfTest } from "#features/updates/trial-self-test.ts";
+import type { UpdateState } from "#features/updates/updater-requests.ts";
+import { findConversionTools } from "#printing/documents/convert/installed-converters.ts";
+import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { runDocumentSelfTest } from "#printing/documents/self-test.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { createTestConversion } from "#test/daemon/printing/documents/convert/conversion-fixture.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const log = createLog({ level: "error" });
 const updateIs = (state: UpdateState["state"]) => ({ state: async () => ({ state, at: 1 }) });

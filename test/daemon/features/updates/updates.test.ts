@@ -7,21 +7,21 @@ import {
   type BoxStatusReport,
   findTrialFailures,
   toUpdateBaseline,
-} from "../../../../daemon/features/updates/boot-health-check.ts";
+} from "#features/updates/boot-health-check.ts";
 import {
   formatGrubEnvironment,
   parseGrubEnvironment,
   parseRunningSlot,
   withDefaultSlot,
   withTrialSlot,
-} from "../../../../daemon/update-format/boot-choice.ts";
+} from "#update-format/boot-choice.ts";
 import {
   type BundleHeader,
   findReleaseProblem,
   isOlderRelease,
   openBundle,
   signUpdateHeader,
-} from "../../../../daemon/update-format/bundle.ts";
+} from "#update-format/bundle.ts";
 
 const header: BundleHeader = {
   version: "0.2.0",

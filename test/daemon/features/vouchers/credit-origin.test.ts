@@ -1,14 +1,14 @@
 // Tests that a batch says whether its vouchers are sold, offered or carried over, and how each is booked.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultLastDay } from "../../../../daemon/domain/money/credit-origin.ts";
-import { firstDayOfNextSpan, schoolCalendar } from "../../../../daemon/domain/calendar.ts";
-import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/money/ledger.ts";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
-import { beforeUpgrade } from "../../state/limits/counted-jobs.ts";
+import { firstDayOfNextSpan, schoolCalendar } from "#domain/calendar.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
+import { isMoneyRow, movementOfRow } from "#domain/money/ledger.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { beforeUpgrade } from "#test/daemon/state/limits/counted-jobs.ts";
 
 test("a redeemed voucher is recorded as a payment with VAT if sold, free credit if given, or a carried-over balance if imported", async () => {
   await using it = await startFurnishedApi();

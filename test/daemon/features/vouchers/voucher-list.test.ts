@@ -2,10 +2,10 @@
 // be read is refused and reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readVoucherList, type VoucherChoices } from "../../../../daemon/features/vouchers/voucher-list.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { readVoucherList, type VoucherChoices } from "#features/vouchers/voucher-list.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const code = (n: number): string => `P0409-1945-4833-5750-${4450 + n}`;
 

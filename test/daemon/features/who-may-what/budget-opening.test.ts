@@ -1,8 +1,8 @@
 // Tests opening several budgets at once, and who counts as staff for them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+import { startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
 
 const fillUp = (amount: number) => ({ way: "fill-up", amount, span: "year" });
 

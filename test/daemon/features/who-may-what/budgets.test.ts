@@ -1,14 +1,14 @@
 // Tests budgets and payers over the command line and the API: what they say, who sees them, and approvals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
-import { createBudgetSchool } from "../../state/limits/budget-fixtures.ts";
-import { print } from "../../state/limits/counted-jobs.ts";
-import { operator } from "../../state/school.ts";
+import type { UserId } from "#domain/ids.ts";
+import { toWebhookEvent } from "#features/integrations/webhooks/events.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
+import { createBudgetSchool } from "#test/daemon/state/limits/budget-fixtures.ts";
+import { print } from "#test/daemon/state/limits/counted-jobs.ts";
+import { operator } from "#test/daemon/state/school.ts";
 
 const letters = "department:Lettres";
 

@@ -1,10 +1,10 @@
 // Tests that saving a print rule tells when it cannot have an effect, and only then.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 /** Beside the hall: a dearer black printer, one with the hall's prices, one with its own queue, and a tracked one. */
 async function startSite() {

@@ -1,12 +1,9 @@
 // Tests that the overview of groups says "cannot print" exactly where the trial of one page is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type {
-  ExceptionsView,
-  OverviewView,
-} from "../../../../daemon/features/who-may-what/routes/overview.ts";
-import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import type { ExceptionsView, OverviewView } from "#features/who-may-what/routes/overview.ts";
+import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
 
 test("the group overview says why a group cannot print: no credit, an empty budget, no quota left or no permission", async () => {
   await using it = await startFurnishedApi();

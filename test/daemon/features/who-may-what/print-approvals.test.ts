@@ -1,12 +1,12 @@
 // Tests approvals of prints on the command line, and what a person's export says of approvals and budgets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { restIdOf } from "../../../../daemon/domain/jobs/job-parts.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
-import { runQuoinInProcess } from "../../cli/quoin.ts";
-import { type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { ask, must } from "../../http/safeguards-fixture.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { User } from "#domain/people/user.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
+import { messageSentence } from "#words/messages.ts";
 
 const findUser = ({ box }: ServedBox, login: string): User =>
   box.deps.accounting.query({ name: "user-by-login", login }) as User;

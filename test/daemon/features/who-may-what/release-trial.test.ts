@@ -1,9 +1,9 @@
 // Tests the trial of a release through the API.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TrialView } from "../../../../daemon/features/who-may-what/routes/trial.ts";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
-import { colorCapabilities, hall, operator } from "../../state/school.ts";
+import type { TrialView } from "#features/who-may-what/routes/trial.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { colorCapabilities, hall, operator } from "#test/daemon/state/school.ts";
 
 const toLines = (steps: TrialView["steps"]): string[] =>
   steps.map(({ outcome, title, sentence }) => `${outcome} ${title}: ${sentence}`.replaceAll("\u00a0", " "));

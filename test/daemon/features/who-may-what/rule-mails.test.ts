@@ -2,15 +2,15 @@
 // and none for short prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { startRuleMails } from "../../../../daemon/features/who-may-what/rule-mails.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { mailSettings } from "../../../fakes/mail-settings.ts";
-import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { box } from "../../state/world.ts";
+import type { PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { startRuleMails } from "#features/who-may-what/rule-mails.ts";
+import { keys } from "#state/storage/keys.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { mailSettings } from "#test/fakes/mail/mail-settings.ts";
+import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const hall = "hall" as PrinterName;

@@ -1,7 +1,7 @@
 // Tests trying out print rules on past prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 
 test("restoring earlier print rules saves them unchanged as the newest version", async () => {
   await using it = await startFurnishedApi();

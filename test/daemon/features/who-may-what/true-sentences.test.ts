@@ -3,23 +3,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { TaskView } from "../../../../daemon/features/home/routes.ts";
-import type { MeView } from "../../../../daemon/features/people/routes/me.ts";
-import type { UserView } from "../../../../daemon/features/people/routes/users.ts";
-import type { routes } from "../../../../daemon/features/who-may-what/routes.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { TaskView } from "#features/home/routes.ts";
+import type { MeView } from "#features/people/routes/me.ts";
+import type { UserView } from "#features/people/routes/users.ts";
+import type { routes } from "#features/who-may-what/routes.ts";
+import { type ServedBox, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { must } from "#test/daemon/http/safeguards-fixture.ts";
+import { addPerson, printAs } from "#test/daemon/state/limits/peopled-sites.ts";
+import { createWording } from "#test/daemon/words/wording.ts";
 import {
   describeException,
   describeNextPages,
   describePayer,
   describeWinner,
   quotaSentence,
-} from "../../../../daemon/words/print-terms.ts";
-import { type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
-import { addPerson, printAs } from "../../state/limits/peopled-sites.ts";
-import { createWording } from "../../words/wording.ts";
+} from "#words/printing/print-terms.ts";
 
 type Answer<Route extends keyof typeof routes> = z.output<(typeof routes)[Route]["answer"]>;
 type Step = readonly [route: string, body: object] | ((it: ServedBox) => unknown);

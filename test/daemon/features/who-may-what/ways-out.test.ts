@@ -1,15 +1,20 @@
 // Tests that orders, copiers and a terminal's other printers are not offered where they would be refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
-import type { OrderId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { findCopyObstacle } from "../../../../daemon/features/copiers/allowed-functions.ts";
-import { createTerminalService } from "../../../../daemon/features/terminals/terminal-backend.ts";
-import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
-import { setQuota } from "../../state/limits/counted-jobs.ts";
-import { operator as by } from "../../state/school.ts";
+import type { OrderId, PrinterName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import type { CopierTerms } from "#domain/printers/copier.ts";
+import { findCopyObstacle } from "#features/copiers/allowed-functions.ts";
+import { createTerminalService } from "#features/terminals/terminal-backend.ts";
+import {
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "#test/daemon/http/api-fixture.ts";
+import { setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
+import { operator as by } from "#test/daemon/state/school.ts";
 
 const findUser = ({ box }: ServedBox, login: string) =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;

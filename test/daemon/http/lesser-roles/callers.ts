@@ -1,7 +1,7 @@
 // The callers who have less than an administrator of everything, and what the manual lets each of them do.
 // This is written down from the manual, and imports only types from the product.
-import type { KeyScope } from "../../../../daemon/domain/access/api-key.ts";
-import type { Role, RoleScope } from "../../../../daemon/domain/people/user.ts";
+import type { KeyScope } from "#domain/access/api-key.ts";
+import type { Role, RoleScope } from "#domain/people/user.ts";
 
 /**
  * - `gives`: adds credit or lets somebody go into debt. `refunds`: gives back what was charged.

@@ -1,8 +1,8 @@
 // Judges a whole sequence: people whose credentials the caller set are given powers afterwards, and none that
 // the caller lacks may open.
-import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
 import type { LesserCaller } from "./callers.ts";
 import type { Records } from "./oracle.ts";
 import { mustRequest, type School, secretTitle } from "./school.ts";

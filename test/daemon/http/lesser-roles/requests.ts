@@ -1,15 +1,11 @@
 // Generates requests from the table of routes and their schemas, so that a new route is tried without a
 // change here. Fields with a known name get the names of things that exist; the others follow their schema.
 import { z } from "zod";
-import { contract } from "../../../../daemon/contract.ts";
-import {
-  hasPermission,
-  type Permission,
-  scopesGrantPermission,
-} from "../../../../daemon/domain/access/role-permissions.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import type { Route } from "../../../../daemon/http/route.ts";
-import { testStart } from "../../../fakes/clock.ts";
+import { contract } from "#contract.ts";
+import { hasPermission, type Permission, scopesGrantPermission } from "#domain/access/role-permissions.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Route } from "#http/route.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import type { LesserCaller } from "./callers.ts";
 import { logins, type School } from "./school.ts";
 
@@ -28,7 +24,7 @@ const routes: Readonly<Record<string, Route>> = contract;
 
 /**
  * Routes that end the caller's session, wait for a person or a timer, start a thread or write the settings. The walk through all
- * routes in `test/e2e/titles.test.ts` reads the files of reports.
+ * routes in `test/e2e/privacy/titles.test.ts` reads the files of reports.
  */
 const leftOut =
   /^DELETE \S+\/session$|\/live$|card-readings$|cards\/reading$|report-files|^GET \S+\/file$|diagnostics$|\{terminal\}\/devices/;

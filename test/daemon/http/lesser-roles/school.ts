@@ -1,7 +1,7 @@
 // A school with the sites north and south, on which a lesser role acts. Every record of the south has the
 // word `southern` in it or belongs to somebody who has.
 import assert from "node:assert/strict";
-import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
 import { type Endpoint, requestApi, type ServedBox, signInBrowser } from "../api-fixture.ts";
 import type { LesserCaller } from "./callers.ts";
 

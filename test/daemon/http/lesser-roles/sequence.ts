@@ -2,11 +2,11 @@
 // box does for it afterwards.
 import { createHash } from "node:crypto";
 import { rm } from "node:fs/promises";
-import { yieldToEventLoop } from "../../../../daemon/runtime/event-loop.ts";
-import { until } from "../../../e2e/box-process.ts";
-import type { FakeBox } from "../../../fakes/api-box.ts";
-import { listFolder } from "../../../fakes/api-directories.ts";
-import { carryOutApprovedActs } from "../../../fakes/api-parts.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import type { FakeBox } from "#test/fakes/api/api-box.ts";
+import { listFolder } from "#test/fakes/api/api-directories.ts";
+import { carryOutApprovedActs } from "#test/fakes/api/api-parts.ts";
 import { requestApi, startTestApi } from "../api-fixture.ts";
 import type { LesserCaller } from "./callers.ts";
 import { judgeLaterPowers } from "./later-powers.ts";

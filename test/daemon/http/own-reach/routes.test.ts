@@ -2,10 +2,10 @@
 // nothing and tells no name, though the box's owner succeeds with it. What they send for the north works.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contract } from "../../../../daemon/contract.ts";
-import type { Route } from "../../../../daemon/http/route.ts";
+import { contract } from "#contract.ts";
+import type { Route } from "#http/route.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { type ApiAnswer, type Endpoint, requestApi, signInBrowser, startTestApi } from "../api-fixture.ts";
-import { leaveForRest } from "../../../runner/quick.ts";
 import { routeCallers } from "../callers.ts";
 import { furnishSchool, mustRequest, type School } from "../lesser-roles/school.ts";
 import type { ShortName, Side, Trial } from "./trial.ts";

@@ -1,9 +1,9 @@
 // Tests that what a site's administrator sets up gives them no right, money or name from outside that site.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { QueueName } from "../../../../daemon/domain/ids.ts";
-import type { CopierPoint } from "../../../../daemon/features/copiers/copier-controller.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { QueueName } from "#domain/ids.ts";
+import type { CopierPoint } from "#features/copiers/copier-controller.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { requestApi, signInBrowser, startTestApi } from "../api-fixture.ts";
 import { furnishSchool, mustRequest } from "../lesser-roles/school.ts";
 

@@ -1,7 +1,7 @@
 // Tests what the administrator of one site, and a budget's head, can do with what all sites share.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { testStart } from "../../../fakes/clock.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import { type Endpoint, requestApi, signInBrowser, startTestApi } from "../api-fixture.ts";
 import { furnishSchool, mustRequest } from "../lesser-roles/school.ts";
 

@@ -1,9 +1,9 @@
 // The trials that first need something to have happened: a jam, a debt, a scan, a closed month.
-import type { JobId, ReservationId, TillName } from "../../../../daemon/domain/ids.ts";
-import type { CopierPoint } from "../../../../daemon/features/copiers/copier-controller.ts";
-import { partial } from "../../../fakes/partial.ts";
+import type { JobId, ReservationId, TillName } from "#domain/ids.ts";
+import type { CopierPoint } from "#features/copiers/copier-controller.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { until } from "#test/runner/deadline.ts";
 import type { Side, Trial, Trials } from "./trial.ts";
-import { until } from "../../../runner/deadline.ts";
 
 const reason = "agreed";
 

@@ -1,6 +1,6 @@
 // What a trial of a route is given, and the request that it returns.
-import type { RouteName } from "../../../../daemon/contract.ts";
-import type { FakeBox } from "../../../fakes/api-box.ts";
+import type { RouteName } from "#contract.ts";
+import type { FakeBox } from "#test/fakes/api/api-box.ts";
 import type { ApiAnswer } from "../api-fixture.ts";
 
 type MustRequest = (line: string, body?: object) => Promise<ApiAnswer["json"]>;

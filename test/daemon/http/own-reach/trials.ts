@@ -1,7 +1,7 @@
 // A valid request for each route that admits the administrator of one site or department. They are sent in this
 // order, so a request may use what an earlier one made.
-import { voucherIndex } from "../../../../daemon/features/vouchers/index.ts";
-import { testStart } from "../../../fakes/clock.ts";
+import { voucherIndex } from "#features/vouchers/index.ts";
+import { testStart } from "#test/fakes/clock.ts";
 import { removalTrials, setUpTrials } from "./set-up-trials.ts";
 import { stagedTrials } from "./staged-trials.ts";
 import type { ShortName, Side, Trial, Trials } from "./trial.ts";

@@ -5,13 +5,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type DocumentFormat, officeFormats } from "../../../../daemon/domain/jobs/document.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Printer, Queue } from "../../../../daemon/domain/printers/printing.ts";
-import { buildAdvertisement, formatZoneLines } from "../../../../daemon/ipp/server/dns-sd-records.ts";
-import { getQueueOffer } from "../../../../daemon/ipp/server/queue-capabilities.ts";
-import { parseMedia } from "../../../../daemon/ipp-protocol/media.ts";
-import { needs, toolPath } from "../../../setup/tools.ts";
+import { type DocumentFormat, officeFormats } from "#domain/jobs/document.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { buildAdvertisement, formatZoneLines } from "#ipp/server/dns-sd-records.ts";
+import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
+import { parseMedia } from "#ipp-protocol/media.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
 
 const capabilities: Capabilities = {
   makeModel: "Acme 9000",

@@ -3,16 +3,9 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import {
-  attribute,
-  findAttribute,
-  groupOf,
-  keyword,
-  numberOf,
-  textsOf,
-} from "../../../../daemon/ipp-protocol/build.ts";
-import { operations, statuses } from "../../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp-protocol/message.ts";
+import { attribute, findAttribute, groupOf, keyword, numberOf, textsOf } from "#ipp-protocol/build.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { tags } from "#ipp-protocol/message.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "../ipp-client.ts";
 
 const hash = createHash("sha256").update("2468").digest();

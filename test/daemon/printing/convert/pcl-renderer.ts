@@ -1,7 +1,7 @@
 // Renders the first page of the box's PCL output, because no Debian program can. Follows HP's references, and
 // draws raster rows for PCL 5 and filled shapes for PCL XL. Commands that the box never generates are
 // skipped.
-import type { Pixels } from "../../../fixtures/blocks.ts";
+import type { Pixels } from "#test/fixtures/blocks.ts";
 
 type Dots = readonly Uint8Array[];
 

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { recognizeDocument, sniffFormat } from "../../../../daemon/printing/documents/format-detection.ts";
-import { refuseMediaType } from "../../../../daemon/printing/documents/unprintable-kinds.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
 import { zipSync } from "fflate";
-import { fixture, fixtureNames } from "../../../fixtures/make.ts";
-import { type Entries, letterEntries, noise, openLetterEntries } from "../../../fixtures/office-bytes.ts";
-import { zipFile } from "../../../fixtures/zip-bytes.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { recognizeDocument, sniffFormat } from "#printing/documents/format-detection.ts";
+import { refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
+import { fixture, fixtureNames } from "#test/fixtures/make.ts";
+import { type Entries, letterEntries, noise, openLetterEntries } from "#test/fixtures/office-bytes.ts";
+import { zipFile } from "#test/fixtures/zip-bytes.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 /** Documents whose content does not match their name, or is empty. */
 const disguised = ["not-a.pdf", "empty.txt"];

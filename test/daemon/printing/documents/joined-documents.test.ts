@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import type { DocumentFormat } from "../../../../daemon/domain/jobs/document.ts";
-import { separateDocuments } from "../../../../daemon/printing/documents/banner-pages.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { separateDocuments } from "#printing/documents/banner-pages.ts";
 
 const uel = "\x1b%-12345X";
 const pdf = (text: string, pages = 1): string =>

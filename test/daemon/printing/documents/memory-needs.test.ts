@@ -1,9 +1,9 @@
 // Tests that the memory which a picture asks for follows from its header.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ConversionSpec } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { writePicturePdf } from "../../../../daemon/printing/documents/convert/picture-pdf.ts";
-import { estimateConversion, estimatePixels } from "../../../../daemon/printing/documents/memory-needs.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { writePicturePdf } from "#printing/documents/convert/pictures/picture-pdf.ts";
+import { estimateConversion, estimatePixels } from "#printing/documents/memory-needs.ts";
 import { asSingleChunk } from "./convert/assert-blocks.ts";
 
 /** The start of a JPEG of 8,000 by 6,000 pixels in three colours. */

@@ -2,18 +2,18 @@
 // whoever requested it, and the reported result matches what happened.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import { operations, statuses } from "../../../../daemon/ipp-protocol/codes.ts";
-import { printTestPage } from "../../../../daemon/printing/documents/test-page.ts";
-import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
-import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
+import type { PrinterName } from "#domain/ids.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
+import { printTestPage } from "#printing/documents/test-page.ts";
+import { createDelivery } from "#printing/jobs/delivery.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 const hall = "hall" as PrinterName;
 const trust = { accept: async () => true };

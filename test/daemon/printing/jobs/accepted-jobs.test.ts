@@ -2,14 +2,14 @@
 // retried if there is a chance that some of its data has already reached the printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { packFacts, plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { canceledByUserReason } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { localHourAndWeekday } from "../../../../daemon/runtime/clock.ts";
-import { box } from "../../state/world.ts";
+import type { JobId } from "#domain/ids.ts";
+import { canceledByUserReason } from "#domain/jobs/charges/page-count-evidence.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { localHourAndWeekday } from "#runtime/clock.ts";
+import { box } from "#test/daemon/state/world.ts";
 import {
   ann,
   byBox,

@@ -1,15 +1,11 @@
 // Tests which jobs print without a card.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type AutoPrintDeps,
-  mayAutoPrint,
-  mayAutoResume,
-} from "../../../../daemon/printing/jobs/auto-print-policy.ts";
-import type { QueueMode } from "../../../../daemon/domain/printers/printing.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import { ManualClock, testStart } from "../../../fakes/clock.ts";
-import { buildDocumentFacts, createSchool, jobOf } from "../../state/school.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
+import { type AutoPrintDeps, mayAutoPrint, mayAutoResume } from "#printing/jobs/auto-print-policy.ts";
+import { answerQuery } from "#state/queries.ts";
+import { buildDocumentFacts, createSchool, jobOf } from "#test/daemon/state/school.ts";
+import { ManualClock, testStart } from "#test/fakes/clock.ts";
 
 const job = jobOf("j1", buildDocumentFacts(1));
 

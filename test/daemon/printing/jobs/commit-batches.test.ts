@@ -1,8 +1,8 @@
 // Tests when commits and inspections wait for a burst of jobs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommitBatches } from "../../../../daemon/printing/jobs/commit-batches.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { CommitBatches } from "#printing/jobs/commit-batches.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /**
  * Sends jobs for two seconds, and returns the times at which an inspector that is never busy got its turn.

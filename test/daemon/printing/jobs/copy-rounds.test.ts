@@ -2,14 +2,14 @@
 // job.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import { judgeEvidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Printer } from "../../../../daemon/domain/printers/printing.ts";
-import { withCopyRounds } from "../../../../daemon/printing/jobs/copy-rounds.ts";
-import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
-import { createFastClock } from "../../../fakes/clock.ts";
-import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
+import type { PriceName, PrinterName } from "#domain/ids.ts";
+import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Printer } from "#domain/printers/printing.ts";
+import { withCopyRounds } from "#printing/jobs/copy-rounds.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../printers/drivers/driver-fixture.ts";
 
 /** Sets up a printer that makes at most 4 copies, of three pages each. */

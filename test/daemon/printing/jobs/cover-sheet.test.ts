@@ -2,18 +2,15 @@
 // the document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { createCoverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
-import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
-import type {
-  PrinterDevice,
-  PrintOrder,
-} from "../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
-import type { Language } from "../../../../daemon/words/index.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { PrinterName, ReservationId, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { createCoverSheets } from "#printing/jobs/cover-sheet.ts";
+import { createDelivery } from "#printing/jobs/delivery.ts";
+import type { PrinterDevice, PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
+import { Fault } from "#runtime/faults.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import type { Language } from "#words/index.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../printers/drivers/driver-fixture.ts";
 import { discardingLog } from "../spool-fixture.ts";
 

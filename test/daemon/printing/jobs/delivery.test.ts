@@ -1,19 +1,19 @@
 // Tests sending jobs to a printer, with a manual clock and a simulated printer driver.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
-import { createDelivery, type DeliveryObserver } from "../../../../daemon/printing/jobs/delivery.ts";
+import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { createDelivery, type DeliveryObserver } from "#printing/jobs/delivery.ts";
 import type {
   JobWatcher,
   PrinterDevice,
   PrintOrder,
   Progress,
-} from "../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { Fault, isFault } from "../../../../daemon/runtime/faults.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+} from "#printing/printers/drivers/driver-interface.ts";
+import { Fault, isFault } from "#runtime/faults.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   buildPrintOrder,
   createRecordingWatcher,

@@ -1,11 +1,11 @@
 // Tests telling a document sent twice by mistake from an intended repeat.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import { duplicateWindowMs, isSentTwice } from "../../../../daemon/domain/jobs/duplicate-job.ts";
-import type { BoxId, JobId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { DuplicateDetector } from "../../../../daemon/printing/jobs/duplicate-detection.ts";
+import type { BoxId, JobId, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { duplicateWindowMs, isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { DuplicateDetector } from "#printing/jobs/duplicate-detection.ts";
 
 const document = { format: "application/pdf", bytes: 1, hash: "aa" } as const;
 const ann = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "192.0.2.7" } as const;

@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
-import { createRetention, type Retention } from "../../../../daemon/printing/jobs/job-expiry.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { type ClockState, createMachineTime } from "../../../fakes/machine-time.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
+import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
+import { createRetention, type Retention } from "#printing/jobs/job-expiry.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { type ClockState, createMachineTime } from "#test/fakes/machine-time.ts";
 import { buildSpoolJob, createTempDirectory, discardingLog } from "../spool-fixture.ts";
 
 /** A box with one job that is held for a day. It is never stopped: each boot follows a power cut. */

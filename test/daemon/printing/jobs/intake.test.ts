@@ -2,16 +2,16 @@
 // abandons.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job, Sender } from "../../../../daemon/domain/jobs/job.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import { createUploader } from "../../../../daemon/features/jobs/listeners/uploads.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { createIntake } from "../../../../daemon/printing/jobs/intake.ts";
-import type { Submission } from "../../../../daemon/printing/jobs/submission.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import type { Job, Sender } from "#domain/jobs/job.ts";
+import type { User } from "#domain/people/user.ts";
+import { createUploader } from "#features/jobs/listeners/uploads.ts";
+import { createIntake } from "#printing/jobs/intake.ts";
+import type { Submission } from "#printing/jobs/submission.ts";
+import { isFault } from "#runtime/faults.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { partial } from "#test/fakes/partial.ts";
 import {
   buildSubmission,
   createIntakeFixture,

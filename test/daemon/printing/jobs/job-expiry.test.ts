@@ -4,18 +4,18 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
+import type { JobId, ReservationId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { HoldTimes } from "#printing/jobs/held-time-counter.ts";
 import {
   createRetention,
   findExpiringJobs,
   findOverdueJobs,
   findUnneededFiles,
-} from "../../../../daemon/printing/jobs/job-expiry.ts";
-import type { Clock } from "../../../../daemon/runtime/clock.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { createMachineTime } from "../../../fakes/machine-time.ts";
+} from "#printing/jobs/job-expiry.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { createMachineTime } from "#test/fakes/machine-time.ts";
 import { buildSubmission, createIntakeFixture, createPausedStream, pdf } from "../intake-fixture.ts";
 import {
   assertAccepted,

@@ -1,20 +1,21 @@
 // Tests locked jobs. A password-protected document is replaced by an unlocked copy, and the password is not
 // kept. A job that is locked with a PIN stays unlocked only for the session in which the PIN was entered.
-import type { BoxId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { createHeldDocument } from "../../../../daemon/printing/documents/inspect/held-document.ts";
-import type { Inspection } from "../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { Locks } from "../../../../daemon/printing/jobs/job-pin-and-password.ts";
-import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { SignInAttempts } from "../../../../daemon/access/sign-in-rate-limit.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import type { World } from "../../state/world.ts";
+import { SignInAttempts } from "#access/sign-in-rate-limit.ts";
+import type { BoxId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { createHeldDocument } from "#printing/documents/inspect/held-document.ts";
+import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { Locks } from "#printing/jobs/job-pin-and-password.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import type { World } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { buildSubmission, createIntakeFixture, pdf, streamOfChunks } from "../intake-fixture.ts";
 
 const ann: Actor = { kind: "user", name: "ann" };

@@ -1,11 +1,11 @@
 // Tests the questions of jobs that print without a card: who is asked, how long a job waits, and what is told.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { isMessageCurrent } from "../../../../daemon/domain/reports/user-notification.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
+import type { JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isMessageCurrent } from "#domain/reports/user-notification.ts";
+import { messageSentence } from "#words/messages.ts";
 import {
   ann,
   createArrivalsFixture,

@@ -1,18 +1,20 @@
 // Tests printer pools and the order of documents, with real decisions and releases and simulated printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DocumentFacts } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isPrinterStalled } from "../../../../daemon/domain/printers/pool.ts";
-import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
-import { Pools } from "../../../../daemon/printing/jobs/pool-release.ts";
-import { type Deliver, Releases } from "../../../../daemon/printing/jobs/release.ts";
-import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
-import { Fault } from "../../../../daemon/runtime/faults.ts";
-import { box } from "../../state/world.ts";
+import type { JobId, PriceName, PrinterName } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { DocumentFacts } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { selectablePapers } from "#domain/jobs/paper/paper-size.ts";
+import { money } from "#domain/money/money.ts";
+import { isPrinterStalled } from "#domain/printers/pool.ts";
+import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import { Pools } from "#printing/jobs/pool-release.ts";
+import { type Deliver, Releases } from "#printing/jobs/release.ts";
+import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
+import { Fault } from "#runtime/faults.ts";
+import { colorCapabilities } from "#test/daemon/state/school.ts";
+import { box } from "#test/daemon/state/world.ts";
 import {
   ann,
   createArrivalsFixture,
@@ -24,8 +26,6 @@ import {
   second,
 } from "../arrivals-fixture.ts";
 import { discardingLog } from "../spool-fixture.ts";
-import { selectablePapers } from "../../../../daemon/domain/jobs/paper-size.ts";
-import { colorCapabilities } from "../../state/school.ts";
 
 const attic = "attic" as PrinterName;
 

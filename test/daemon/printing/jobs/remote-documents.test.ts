@@ -2,13 +2,13 @@
 // kept or printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { BoxId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { type DocumentPeers, RemoteDocuments } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import type { Spool } from "../../../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { BoxId, ReservationId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { type DocumentPeers, RemoteDocuments } from "#printing/jobs/remote-documents.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { createLog } from "#runtime/logs/log.ts";
 import {
   buildSpoolJob,
   createTempDirectory,

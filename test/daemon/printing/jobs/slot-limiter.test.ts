@@ -1,7 +1,7 @@
 // Tests the limits on slots for each client and for all.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SlotLimiter } from "../../../../daemon/printing/jobs/slot-limiter.ts";
+import { SlotLimiter } from "#printing/jobs/slot-limiter.ts";
 
 test("a client meets its own limit before the total, and each release frees one slot", () => {
   const slots = new SlotLimiter(2, 3);

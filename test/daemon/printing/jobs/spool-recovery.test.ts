@@ -1,15 +1,15 @@
 // Tests spool files found at start-up while the state of their jobs is unknown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, JobId } from "../../../../daemon/domain/ids.ts";
-import { createIntake, type LeftoverState } from "../../../../daemon/printing/jobs/intake.ts";
-import type { RemoteDocuments } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { findHighestJobNumber, recoverSpool } from "../../../../daemon/printing/jobs/spool-recovery.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import type { OutboxRow } from "../../../../daemon/state/keys.ts";
-import { until } from "../../../cluster/until.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { answerQueries, partial } from "../../../fakes/partial.ts";
+import type { BoxId, JobId } from "#domain/ids.ts";
+import { createIntake, type LeftoverState } from "#printing/jobs/intake.ts";
+import type { RemoteDocuments } from "#printing/jobs/remote-documents.ts";
+import { findHighestJobNumber, recoverSpool } from "#printing/jobs/spool-recovery.ts";
+import { systemRandom } from "#runtime/random.ts";
+import type { OutboxRow } from "#state/storage/keys.ts";
+import { until } from "#test/cluster/until.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 import {
   buildSpoolJob,
   createTempDirectory,

@@ -1,24 +1,17 @@
 // Tests stopping a job at whichever box prints it, and the reported pages and charge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type {
-  BoxId,
-  CommandId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  UserId,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { Stops, type StopsDeps } from "../../../../daemon/printing/jobs/stop-printing.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/decide/jobs/settle.ts";
-import { stoppedSentence } from "../../../../daemon/words/stopped.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { box } from "../../state/world.ts";
+import type { BoxId, CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
+import { Stops, type StopsDeps } from "#printing/jobs/stop-printing.ts";
+import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { stoppedSentence } from "#words/printing/stopped.ts";
 import { streamOfChunks } from "../intake-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

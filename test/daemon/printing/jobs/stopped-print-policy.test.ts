@@ -7,8 +7,8 @@ import {
   decideNextStep,
   defaultDeliveryLimits,
   startDeliveryWatch,
-} from "../../../../daemon/printing/jobs/stopped-print-policy.ts";
-import { fc } from "../../../runner/properties.ts";
+} from "#printing/jobs/stopped-print-policy.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const minute = 60_000;
 const expected = { impressions: 3, copies: 1, duplex: false };

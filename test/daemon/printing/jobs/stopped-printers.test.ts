@@ -1,8 +1,8 @@
 // Tests what jobs hear while they wait at a stopped printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createStoppedPrinters } from "../../../../daemon/printing/jobs/stopped-printers.ts";
-import { hall } from "../../state/school.ts";
+import { createStoppedPrinters } from "#printing/jobs/stopped-printers.ts";
+import { hall } from "#test/daemon/state/school.ts";
 
 test("a waiting job hears each change of the printer's reasons once, until it begins", () => {
   const printers = createStoppedPrinters();

@@ -2,10 +2,10 @@
 // undoes them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Actor } from "../../../../daemon/domain/access/actor.ts";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { JobId } from "#domain/ids.ts";
+import { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const [firstJob, secondJob] = ["one", "two"] as JobId[] as [JobId, JobId];
 const owner: Actor = { kind: "user", name: "ann" };

@@ -1,23 +1,18 @@
 // Tests deriving a printer's counting behaviour from a calibration print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { ReservationId } from "../../../../daemon/domain/ids.ts";
-import { type Evidence, judgeEvidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import { defined } from "#domain/defined.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import { type Evidence, judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import {
   buildCalibrationPdf,
   type Calibration,
   calibrate,
   deriveProfile,
-} from "../../../../daemon/printing/printers/calibration.ts";
-import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
-import { createFastClock } from "../../../fakes/clock.ts";
-import {
-  countPages,
-  type FakePrinterOptions,
-  type Quirks,
-  startFakePrinter,
-} from "../../../fakes/printer.ts";
+} from "#printing/printers/calibration.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { countPages, type FakePrinterOptions, type Quirks, startFakePrinter } from "#test/fakes/printer.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
 const evidenceWith = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({

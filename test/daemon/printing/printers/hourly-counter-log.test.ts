@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { PageCounts } from "../../../../daemon/printing/printers/hourly-counter-log.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { defined } from "#domain/defined.ts";
+import { PageCounts } from "#printing/printers/hourly-counter-log.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import { createTempDirectory, discardingLog } from "../spool-fixture.ts";
 
 const hour = 60 * 60_000;

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import { findOtherOpenPorts } from "../../../../daemon/printing/printers/open-ports.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
+import { findOtherOpenPorts } from "#printing/printers/open-ports.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
 
 test("the check for a printer's other open ports lists port 9100, unless the box itself prints through that port", async (t) => {
   // A loopback address that no other test listens on.

@@ -5,9 +5,9 @@ import {
   createPrinterQueues,
   maxPrinterWaitMs,
   maxWaitingPerPrinter,
-} from "../../../../daemon/printing/printers/per-printer-scheduler.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+} from "#printing/printers/per-printer-scheduler.ts";
+import { isFault } from "#runtime/faults.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /** Lets pending promise callbacks run. */
 const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -3,46 +3,39 @@ import assert from "node:assert/strict";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type {
-  JobId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  ReservationId,
-  UserId,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
-import { countingOf, type Printer } from "../../../../daemon/domain/printers/printing.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import { integer, keyword, nameValue, range } from "../../../../daemon/ipp-protocol/build.ts";
-import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
-import { Releases } from "../../../../daemon/printing/jobs/release.ts";
-import { openTrust } from "../../../../daemon/printing/printers/drivers/certificate-pinning.ts";
-import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
+import type { JobId, PriceName, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { countingOf, type Printer } from "#domain/printers/printing.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { makeAuthority } from "#features/network/certificates/authority.ts";
+import { integer, keyword, nameValue, range } from "#ipp-protocol/build.ts";
+import { createDelivery } from "#printing/jobs/delivery.ts";
+import { Releases } from "#printing/jobs/release.ts";
+import { openTrust } from "#printing/printers/drivers/ipp/certificate-pinning.ts";
+import { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
 import {
   deriveSnmpUser,
+  encryptSnmpUser,
   type SnmpPasswords,
   type SnmpUser,
-  sealSnmpUser,
-} from "../../../../daemon/printing/printers/snmp/user.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
-import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
-import { startSnmpAgent } from "../../../fakes/snmp-agent.ts";
-import { needs } from "../../../setup/tools.ts";
-import { box } from "../../state/world.ts";
+} from "#printing/printers/snmp/user.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { keys } from "#state/storage/keys.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
+import { startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { createTempDirectory, discardingLog } from "../spool-fixture.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
-const seal = (text: string) => `sealed ${text}`;
-const unseal = (text: string) => text.slice(7);
+const encrypt = (text: string) => `sealed ${text}`;
+const decrypt = (text: string) => text.slice(7);
 const operator = { kind: "operator", name: "cli" } as const;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
@@ -77,7 +70,7 @@ async function setUp(
   const monitor = new PrinterMonitor(
     snmpPort === undefined
       ? parts
-      : { ...parts, unseal, snmp: { access, random: systemRandom, ...(user ? { user } : {}) } },
+      : { ...parts, decrypt, snmp: { access, random: systemRandom, ...(user ? { user } : {}) } },
   );
   const sent = { uri: "", handle: "" };
   const delivery = createDelivery({
@@ -334,7 +327,7 @@ test("SNMP uses the printer's own SNMPv3 login or else the site-wide one, and a 
   const uri = await printerAt(t, { supplies: [] });
   const { monitor, world } = await setUp(t, uri, agent.port, { user: deriveSnmpUser(who) });
   const reported = async (snmp?: SnmpPasswords | "none") => {
-    const reader = snmp && (snmp === "none" ? snmp : sealSnmpUser(deriveSnmpUser(snmp), seal));
+    const reader = snmp && (snmp === "none" ? snmp : encryptSnmpUser(deriveSnmpUser(snmp), encrypt));
     world.must({
       name: "set-printer",
       by: operator,
@@ -379,7 +372,7 @@ test("SNMP falls back to the community string if a printer does not know the sit
     by: operator,
     printer: hall,
     uri,
-    snmp: sealSnmpUser(deriveSnmpUser(who), seal),
+    snmp: encryptSnmpUser(deriveSnmpUser(who), encrypt),
   });
   await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user", "one with a user of its own is read as that alone");

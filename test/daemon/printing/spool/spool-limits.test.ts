@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { appendFile, readdir, readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Sender } from "../../../../daemon/domain/jobs/job.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { readProcessorMs } from "../../../fakes/clock.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
+import type { JobId, ReservationId, UserId } from "#domain/ids.ts";
+import type { Sender } from "#domain/jobs/job.ts";
+import { isFault } from "#runtime/faults.ts";
+import { readProcessorMs } from "#test/fakes/clock.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import {
   assertAccepted,
   buildSpoolJob,

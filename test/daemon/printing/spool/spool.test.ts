@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { fc } from "../../../runner/properties.ts";
+import type { JobId, ReservationId } from "#domain/ids.ts";
+import { isFault } from "#runtime/faults.ts";
+import { fc } from "#test/runner/properties.ts";
 import {
   assertAccepted,
   boxKey,

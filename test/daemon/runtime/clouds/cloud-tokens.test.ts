@@ -1,12 +1,12 @@
 // Tests the token client against the simulated token services of Microsoft and Google.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { CloudTokens } from "../../../../daemon/runtime/clouds/cloud-tokens.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { clientOfClouds } from "../../../fakes/clouds/client.ts";
-import { startClouds } from "../../../fakes/clouds/clouds.ts";
-import { googleScopes } from "../../../fakes/clouds/google-identity.ts";
-import { needs } from "../../../setup/tools.ts";
+import { CloudTokens } from "#runtime/clouds/cloud-tokens.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { clientOfClouds } from "#test/fakes/clouds/client.ts";
+import { startClouds } from "#test/fakes/clouds/clouds.ts";
+import { googleScopes } from "#test/fakes/clouds/google-identity.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("openssl");
 const outlook = "https://outlook.office365.com/.default";

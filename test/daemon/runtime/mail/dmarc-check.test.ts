@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { dkimSign } from "mailauth";
-import { type MailResolver, verifyMailSender } from "../../../../daemon/runtime/mail/received/dmarc-check.ts";
-import { parseMailHeader } from "../../../../daemon/runtime/mail/received/received-mail.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { type MailResolver, verifyMailSender } from "#runtime/mail/received/dmarc-check.ts";
+import { parseMailHeader } from "#runtime/mail/received/received-mail.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const { publicKey, privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const published = publicKey.export({ type: "spki", format: "der" }).toString("base64");

@@ -5,7 +5,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseReceivedMail } from "../../../../daemon/runtime/mail/received/received-mail.ts";
+import { parseReceivedMail } from "#runtime/mail/received/received-mail.ts";
 import {
   attachedPart,
   forwardedPart,
@@ -16,10 +16,10 @@ import {
   shownPart,
   textPart,
   winmailOf,
-} from "../../../fixtures/mails.ts";
-import { progressivePhoto } from "../../../fixtures/recorded-jpegs.ts";
-import { sizeTags, tiffOf } from "../../../fixtures/tiff-bytes.ts";
-import { needs } from "../../../setup/tools.ts";
+} from "#test/fixtures/mails.ts";
+import { progressivePhoto } from "#test/fixtures/recorded-jpegs.ts";
+import { sizeTags, tiffOf } from "#test/fixtures/tiff-bytes.ts";
+import { needs } from "#test/setup/tools.ts";
 
 /** Lists a mail's documents by title, then its unread parts and its logos. */
 async function found(body: string): Promise<string[]> {

@@ -1,9 +1,9 @@
 // Tests the mail queue against servers that limit their senders, under a clock that the test moves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { testStart } from "../../../fakes/clock.ts";
-import type { SmtpStep } from "../../../fakes/smtp-server.ts";
+import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
+import { testStart } from "#test/fakes/clock.ts";
+import type { SmtpStep } from "#test/fakes/mail/smtp-server.ts";
 import { listNames, mailTo, type Rule, sendBulk, startSite } from "./mail-site.ts";
 
 const dailyLimit = "550 5.7.1 Daily SMTP relay limit exceeded for customer.";

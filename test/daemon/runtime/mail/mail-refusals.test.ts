@@ -1,11 +1,11 @@
 // Tests that the mail queue loses no good mail and tells the truth, whatever a mail server replies.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dayMs, hourMs, minuteMs, secondMs } from "../../../../daemon/domain/time-units.ts";
-import type { Mailer } from "../../../../daemon/runtime/mail/outgoing-mail-queue.ts";
-import type { SmtpStep } from "../../../fakes/smtp-server.ts";
-import { fc } from "../../../runner/properties.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
+import { dayMs, hourMs, minuteMs, secondMs } from "#domain/time-units.ts";
+import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import type { SmtpStep } from "#test/fakes/mail/smtp-server.ts";
+import { fc } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { listNames, mailTo, sendBulk, startSite } from "./mail-site.ts";
 
 /** The mails that the server never takes, by the beginning of their address. */

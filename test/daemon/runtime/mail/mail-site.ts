@@ -3,22 +3,22 @@ import { createSecretKey, randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { defaultConfig } from "../../../../config/index.ts";
-import type { Core } from "../../../../daemon/core.ts";
-import { checkMail } from "../../../../daemon/features/diagnosis/findings/mail.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { Mailer } from "../../../../daemon/runtime/mail/outgoing-mail-queue.ts";
-import type { Mail } from "../../../../daemon/runtime/mail/smtp.ts";
-import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
-import { createSealing } from "../../../../daemon/runtime/text-encryption.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings, noTokens } from "../../../fakes/mail-settings.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { type SmtpStep, startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { defaultConfig } from "#config/index.ts";
+import type { Core } from "#core.ts";
+import { checkMail } from "#features/diagnosis/findings/mail.ts";
+import { createTextCipher } from "#runtime/crypto/text-encryption.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
+import type { Mail } from "#runtime/mail/smtp.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
+import { type SmtpStep, startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 export type Rule = (step: SmtpStep, to: string, elapsedMs: number) => string | false;
 
-const secrets = createSealing(createSecretKey(randomBytes(32)), random);
+const secrets = createTextCipher(createSecretKey(randomBytes(32)), random);
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 export const mailTo = (name: string): Mail => ({
   to: `${name}@school.example`,

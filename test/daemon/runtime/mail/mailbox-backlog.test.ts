@@ -1,12 +1,9 @@
 // Tests that no mail in a mailbox holds up the others, whether it waits, hangs or cannot be fetched.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { yieldToEventLoop } from "../../../../daemon/runtime/event-loop.ts";
-import {
-  type FetchedMailHandler,
-  MailboxBacklog,
-} from "../../../../daemon/runtime/mail/received/mailbox-backlog.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { type FetchedMailHandler, MailboxBacklog } from "#runtime/mail/received/mailbox-backlog.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 /** A mailbox whose mails are single words. The server fails at "refused", and hangs up at "breaking". */
 function mailboxWith(mails: string[], handle: FetchedMailHandler) {

@@ -1,8 +1,8 @@
 // Tests when the box believes what the site's mail service says about a sender.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isConfirmedByService } from "../../../../daemon/runtime/mail/received/server-verdict.ts";
-import { mailWith, textPart } from "../../../fixtures/mails.ts";
+import { isConfirmedByService } from "#runtime/mail/received/server-verdict.ts";
+import { mailWith, textPart } from "#test/fixtures/mails.ts";
 
 const from = "amelie@school.example";
 const confirms = (trustedService: string | undefined, ...fields: string[]): boolean =>

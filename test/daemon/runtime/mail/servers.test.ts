@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { MailServers } from "../../../../daemon/runtime/mail/servers.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { mailSettings, noTokens } from "../../../fakes/mail-settings.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { MailServers } from "#runtime/mail/servers.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
 
 test("a box that stops hangs up on the silent server that it was checking again", async (t) => {
   let connections = 0;

@@ -3,15 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
-import {
-  classifyConnectionError,
-  parseConnectionFailure,
-} from "../../../../daemon/domain/boxes/connection-failure.ts";
-import { type HttpClient, sendForData } from "../../../../daemon/runtime/outgoing/http-client.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { freePort } from "../../../fakes/free-port.ts";
-import { testHttpClient } from "../../../fakes/http-client.ts";
-import { startWebFilter } from "../../../fakes/web-filter.ts";
+import { classifyConnectionError, parseConnectionFailure } from "#domain/boxes/connection-failure.ts";
+import { type HttpClient, sendForData } from "#runtime/outgoing/http-client.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { freePort } from "#test/fakes/free-port.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { startWebFilter } from "#test/fakes/web-filter.ts";
 
 const unknownName = () => Promise.reject(Object.assign(new Error("not found"), { code: "ENOTFOUND" }));
 const account = { proxyUser: "SCHOOL\\quoin", proxyPassword: "p@ss: /%41#é" };

@@ -3,15 +3,11 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { resolveScanFolder } from "../../../../daemon/domain/jobs/scan.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import {
-  deliverToFolder,
-  type FolderOutcome,
-  toSafeFileName,
-} from "../../../../daemon/runtime/outgoing/smb-client.ts";
-import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
-import { needs } from "../../../setup/tools.ts";
+import { resolveScanFolder } from "#domain/jobs/scans/scan.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { deliverToFolder, type FolderOutcome, toSafeFileName } from "#runtime/outgoing/smb-client.ts";
+import { type FileServer, startFileServer } from "#test/fakes/smbd.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("smbd", "smbclient", "root");
 const document = Buffer.alloc(1_500_000, "scan");

@@ -1,6 +1,6 @@
 // For each command, the authorisation that an observer (a box that does not vote in the cluster) needs to
 // send it. This is written down separately from the command definitions, so that tests can compare the two.
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+
 import type {
   AccountId,
   BoxId,
@@ -17,13 +17,15 @@ import type {
   RowId,
   TerminalName,
   UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { JobDocument } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { noAmounts } from "../../../../daemon/domain/money/till.ts";
-import type { CommandName } from "../../../../daemon/state/commands.ts";
-import type { AllCommands } from "../../../../daemon/state/decide/command-list.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+} from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { JobDocument } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { noAmounts } from "#domain/money/till.ts";
+import type { CommandName } from "#state/commands.ts";
+import type { AllCommands } from "#state/decide/command-list.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { unknownReservation } from "../jobs/unconfirmed-print.ts";
 import { closingOf, frenchBookkeeping } from "../limits/budget-fixtures.ts";
 import {
   amelie,
@@ -38,7 +40,6 @@ import {
   printedEvidence,
   reportMail,
 } from "../school.ts";
-import { unknownReservation } from "../jobs/unconfirmed-print.ts";
 import { box } from "../world.ts";
 
 const letters = { kind: "department", name: "letters" } as const;

@@ -3,26 +3,20 @@
 // with a user's browser session, or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type BoxId,
-  type CommandId,
-  type ReservationId,
-  userAccount,
-  type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { Settlement } from "../../../../daemon/domain/jobs/final-charge.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { dailyTakingsLimit } from "../../../../daemon/domain/boxes/observer-takings-limit.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command, CommandName } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import type { DrainPosition } from "../../../../daemon/state/journal.ts";
-import { ann, otherBox, samples } from "./authority-samples.ts";
+import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
+import { type BoxId, type CommandId, type ReservationId, type UserId, userAccount } from "#domain/ids.ts";
+import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import type { DrainPosition } from "#state/journal.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
+import { listSuspenseAlarms, suspenseBalanceOf } from "../money/suspense-rows.ts";
 import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, printedEvidence } from "../school.ts";
 import { box, type World } from "../world.ts";
-import { listSuspenseAlarms, suspenseBalanceOf } from "../money/suspense-rows.ts";
+import { ann, otherBox, samples } from "./authority-samples.ts";
 
 /**
  * Builds a state with a voter and an observer. Ann is the administrator, and she and Amélie are signed in at

@@ -1,7 +1,7 @@
 // Tests which new cards their owner is told of.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 
 test("a person is not told of their first cards from the desk, but of one that is added later", () => {

@@ -2,12 +2,12 @@
 // that minimum, and existing codes that have become too short are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { requiredCodeDigits } from "../../../../daemon/domain/access/sign-in-code-length.ts";
-import { JobIndex } from "../../../../daemon/state/job-index.ts";
-import type { Key, RecordOf } from "../../../../daemon/state/keys.ts";
-import { PeopleIndex } from "../../../../daemon/state/people-index.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
+import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
+import type { UserId } from "#domain/ids.ts";
+import { PeopleIndex } from "#state/people/people-index.ts";
+import { answerQuery } from "#state/queries.ts";
+import { JobIndex } from "#state/release/job-index.ts";
+import type { Key, RecordOf } from "#state/storage/keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 import type { World } from "../world.ts";
 

@@ -1,20 +1,20 @@
 // Tests that no operator or API key gains rights through the people, groups and settings that they change.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Actor } from "../../../../daemon/domain/access/actor.ts";
-import type { KeyScope } from "../../../../daemon/domain/access/api-key.ts";
-import type { CommandId, ScannerName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { noScanning, type Scanning } from "../../../../daemon/domain/jobs/scan.ts";
-import type { Command, CommandName } from "../../../../daemon/state/commands.ts";
-import { findCommandEntry } from "../../../../daemon/state/decide/command-list.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { samples } from "./authority-samples.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { KeyScope } from "#domain/access/api-key.ts";
+import type { CommandId, ScannerName, SourceName, UserId } from "#domain/ids.ts";
+import { noScanning, type Scanning } from "#domain/jobs/scans/scan.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { findCommandEntry } from "#state/decide/command-list.ts";
+import { keys } from "#state/storage/keys.ts";
 import { letters, setBudget, setPayer, theatre } from "../limits/budget-fixtures.ts";
 import { group, physics, setQuota } from "../limits/counted-jobs.ts";
 import { amelie, createSchool, hall, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
+import { samples } from "./authority-samples.ts";
 
 type Change = Command<"change-user">["change"];
 

@@ -1,13 +1,13 @@
 // Tests what operators may do to whom, based on the records of the operator and of the affected user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { CommandId, JobId, PriceName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import { type Role, type RoleScope, roles, type User } from "../../../../daemon/domain/people/user.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { defined } from "#domain/defined.ts";
+import type { CommandId, JobId, PriceName, TerminalName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { type Role, type RoleScope, roles, type User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
 import { acceptTestJob, amelie, createSchool, hall, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
 

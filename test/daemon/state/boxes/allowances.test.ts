@@ -2,20 +2,19 @@
 // granted to the box where the user is, can be recalled, and is freed when that box is removed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Account, availableCredit } from "../../../../daemon/domain/money/account.ts";
-import { type BoxId, type CommandId, type JobId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
 import {
   type Allowance,
   allowancePolicy,
   computeAllowanceIncrease,
   outstandingAllowance,
-} from "../../../../daemon/domain/boxes/offline-allowance.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fc } from "../../../runner/properties.ts";
-import { JournalBuilder } from "./journal-builder.ts";
+} from "#domain/boxes/offline-allowance.ts";
+import { type BoxId, type CommandId, type JobId, userAccount } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fc } from "#test/runner/properties.ts";
 import {
   amelie,
   asAmelie,
@@ -27,6 +26,7 @@ import {
   operator,
 } from "../school.ts";
 import type { World } from "../world.ts";
+import { JournalBuilder } from "./journal-builder.ts";
 
 const otherBox = "box-2" as BoxId;
 const creditAccount = userAccount(amelie);

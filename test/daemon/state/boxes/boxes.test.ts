@@ -1,13 +1,13 @@
 // Tests cluster membership: each box is admitted once, with an unexpired token, and never after its removal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import { joinTokenMs } from "../../../../daemon/domain/boxes/join-token.ts";
-import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { joinTokenMs } from "#domain/boxes/join-token.ts";
+import type { BoxId, CommandId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };

@@ -3,27 +3,27 @@
 // entry is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Account, availableCredit } from "../../../../daemon/domain/money/account.ts";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import type { Lock } from "#domain/access/sign-in-lockout.ts";
+import { type Allowance, outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
 import {
   type BoxId,
   type CommandId,
   type JobId,
   type PriceName,
   reservationId,
-  userAccount,
   type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow, type JobRow, type MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money, type Money } from "../../../../daemon/domain/money/money.ts";
-import { type Allowance, outstandingAllowance } from "../../../../daemon/domain/boxes/offline-allowance.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { Lock } from "../../../../daemon/domain/access/sign-in-lockout.ts";
-import type { PlainAct } from "../../../../daemon/state/decide/command-table.ts";
-import type { JournaledCommand, JournalFact } from "../../../../daemon/state/journal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { JournalBuilder } from "./journal-builder.ts";
+  userAccount,
+} from "#domain/ids.ts";
+import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
+import { isMoneyRow, type JobRow, type MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { PlainAct } from "#state/decide/command-table.ts";
+import type { JournaledCommand, JournalFact } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { listSuspenseAlarms } from "../money/suspense-rows.ts";
 import {
   amelie,
   asAmelie,
@@ -35,7 +35,7 @@ import {
   operator,
 } from "../school.ts";
 import type { World } from "../world.ts";
-import { listSuspenseAlarms } from "../money/suspense-rows.ts";
+import { JournalBuilder } from "./journal-builder.ts";
 
 const cutOffBox = "box-2" as BoxId;
 const creditAccount = userAccount(amelie);

@@ -1,6 +1,5 @@
 // Builds in memory the journal that a box writes while it is cut off, entry by entry.
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { computeSettlement } from "../../../../daemon/domain/jobs/final-charge.ts";
+import { defined } from "#domain/defined.ts";
 import {
   type BoxId,
   type CommandId,
@@ -10,14 +9,15 @@ import {
   reservationId,
   type UserId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import { decide } from "../../../../daemon/state/decide/index.ts";
-import type { JournalEntry, JournalFact } from "../../../../daemon/state/journal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
+} from "#domain/ids.ts";
+import { computeSettlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { decide } from "#state/decide/index.ts";
+import type { JournalEntry, JournalFact } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import { amelie, asAmelie, byBox, hall, operator, printedEvidence } from "../school.ts";
 import type { World } from "../world.ts";
 

@@ -2,10 +2,10 @@
 // command must not charge the user when it finally arrives.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
-import { decideOnKeys } from "../../../../daemon/state/decide/on-keys.ts";
+import type { CommandId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { decideOnKeys } from "#state/decide/on-keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 import { box } from "../world.ts";
 

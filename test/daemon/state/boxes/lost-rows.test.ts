@@ -1,14 +1,14 @@
 // Tests what becomes of the rows that a box booked on the other side of a takeover, and of its documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import { type BoxId, type CommandId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { describeLostRow } from "../../../../daemon/domain/money/lost-row.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { TillState } from "../../../../daemon/domain/money/till.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { type BoxId, type CommandId, userAccount } from "#domain/ids.ts";
+import { describeLostRow } from "#domain/money/lost-row.ts";
+import { money } from "#domain/money/money.ts";
+import type { TillState } from "#domain/money/till.ts";
+import { keys } from "#state/storage/keys.ts";
 import { suspenseBalanceOf } from "../money/suspense-rows.ts";
-import { acceptTestJob, amelie, byBox, createSchool, desk, operator as by } from "../school.ts";
+import { acceptTestJob, amelie, operator as by, byBox, createSchool, desk } from "../school.ts";
 import { box, type World } from "../world.ts";
 
 function createSide(): World {

@@ -2,15 +2,15 @@
 // retried, and another box takes over if the responsible box is lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import {
   backupDueSince,
   isBackupOverdue,
   listExpiredBackups,
   type NightlyBackup,
-} from "../../../../daemon/domain/boxes/nightly-backup.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+} from "#domain/boxes/nightly-backup.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

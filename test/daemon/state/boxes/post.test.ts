@@ -1,13 +1,13 @@
 // Tests that a replacement takes the post of the old box, also when its steps are interrupted or repeated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Actor } from "../../../../daemon/domain/access/actor.ts";
-import { joinTokenMs } from "../../../../daemon/domain/boxes/join-token.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { listPostParts } from "../../../../daemon/state/box-post.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { joinTokenMs } from "#domain/boxes/join-token.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { listPostParts } from "#state/box-post.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };

@@ -1,11 +1,11 @@
 // Tests from which box's id the UUIDs under a shared name derive, at a new site and at one that is upgraded.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import { sharedUuidsFrom } from "../../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { clusterQueries } from "../../../../daemon/state/queries/boxes/cluster.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { sharedUuidsFrom } from "#state/feature-levels.ts";
+import { clusterQueries } from "#state/queries/boxes/cluster.ts";
+import { keys } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };

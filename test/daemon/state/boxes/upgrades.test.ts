@@ -3,12 +3,12 @@
 // not to wait for a box that is switched off.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boxOutOfUseMs, getUpgradeStatus } from "../../../../daemon/domain/boxes/box.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import type { Meta } from "../../../../daemon/state/keys.ts";
+import { boxOutOfUseMs, getUpgradeStatus } from "#domain/boxes/box.ts";
+import type { BoxId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import type { Meta } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };

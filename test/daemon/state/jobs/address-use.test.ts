@@ -1,8 +1,8 @@
 // Tests that a personal address records its first job.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { keys, type QueueToken } from "../../../../daemon/state/keys.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { keys, type QueueToken } from "#state/storage/keys.ts";
 import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, operator, pages } from "../school.ts";
 import { setFeatureLevel } from "../stored-world.ts";
 

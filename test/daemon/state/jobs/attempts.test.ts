@@ -1,11 +1,11 @@
 // Tests that each refused or stopped print writes one ledger row, which includes how much credit was missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { AttemptRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import type { Meta } from "../../../../daemon/state/keys.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { AttemptRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { Meta } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,

@@ -2,11 +2,11 @@
 // to nobody.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CountedPrint, maxCountedPerCommand } from "../../../../daemon/domain/jobs/counted-print.ts";
-import { type JobId, type PrinterName, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type JobId, type PrinterName, userAccount } from "#domain/ids.ts";
+import { type CountedPrint, maxCountedPerCommand } from "#domain/jobs/charges/counted-print.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, createSchool, hall, operator } from "../school.ts";
 
 const day = 86_400_000;

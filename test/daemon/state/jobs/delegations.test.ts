@@ -2,11 +2,11 @@
 // private documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import { type JobId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,

@@ -2,23 +2,23 @@
 // it refuses is refused with the same code, each way out works, and the list's filters agree with a trial.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fundsOf } from "../../../../daemon/domain/money/account.ts";
-import type { CommandId, JobId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { WayOut } from "../../../../daemon/domain/jobs/release-step.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { PrintObstacles } from "../../../../daemon/state/print-obstacles.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { stepSentence } from "../../../../daemon/words/release-steps.ts";
-import { languages } from "../../../../daemon/words/say.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
+import type { CommandId, JobId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { WayOut } from "#domain/jobs/release-step.ts";
+import { fundsOf } from "#domain/money/account.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { answerQuery } from "#state/queries.ts";
+import { PrintObstacles } from "#state/release/print-obstacles.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { stepSentence } from "#words/printing/release-steps.ts";
+import { languages } from "#words/say.ts";
 import { accountOf } from "../limits/budget-fixtures.ts";
 import { sendJob, settle, tryRelease } from "../limits/counted-jobs.ts";
+import { createPicker } from "../picker.ts";
 import { amelie, operator as by, hall } from "../school.ts";
 import type { World } from "../world.ts";
-import { createPicker } from "../picker.ts";
 import { copyOf, createRandomSchool, setRandomQuota } from "./random-school.ts";
 
 const toReader = (world: World): StateReader =>

@@ -1,9 +1,9 @@
 // Tests the job index when two jobs share a number, which a box restored on a new disk may cause.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { JobIndex } from "../../../../daemon/state/job-index.ts";
-import { buildSpoolJob } from "../../printing/spool-fixture.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { JobIndex } from "#state/release/job-index.ts";
+import { buildSpoolJob } from "#test/daemon/printing/spool-fixture.ts";
 
 test("when two jobs have the same number, looking it up returns the newer job, even after the older one ends", () => {
   const index = new JobIndex();

@@ -3,12 +3,12 @@
 // features that all its boxes support).
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DocumentFacts } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Meta } from "../../../../daemon/state/keys.ts";
+import type { JobId, PriceName, PrinterName } from "#domain/ids.ts";
+import type { DocumentFacts } from "#domain/jobs/document.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Meta } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,30 +1,22 @@
 // Tests what a stopped print leaves to be finished elsewhere, and what each part costs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Core } from "../../../../daemon/core.ts";
-import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import type {
-  BoxId,
-  CommandId,
-  JobId,
-  OrderId,
-  PrinterName,
-  QueueName,
-  UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { chooseResumePoint } from "../../../../daemon/domain/jobs/job-rest.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
-import { toWatermarkField } from "../../../../daemon/features/jobs/job-view.ts";
-import { buildOrderView } from "../../../../daemon/features/print-room/views.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import type { Core } from "#core.ts";
+import type { BoxId, CommandId, JobId, OrderId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { chooseResumePoint } from "#domain/jobs/job-rest.ts";
+import { money } from "#domain/money/money.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import { toWatermarkField } from "#features/jobs/job-view.ts";
+import { buildOrderView } from "#features/print-room/views.ts";
+import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import {
   amelie,
   asAmelie,
@@ -39,8 +31,8 @@ import {
   pages,
   printedEvidence,
 } from "../school.ts";
-import { settleUnconfirmed } from "./unconfirmed-print.ts";
 import { box, type World } from "../world.ts";
+import { settleUnconfirmed } from "./unconfirmed-print.ts";
 
 const j1 = "j1" as JobId;
 const restId = "j1-rest1" as JobId;

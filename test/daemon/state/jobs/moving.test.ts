@@ -1,18 +1,11 @@
 // Tests moving held jobs to another owner or queue, removing unused records, and conflicting edits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type {
-  CommandId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  TerminalName,
-  UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, TerminalName, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   amelie,
   buildDocumentFacts,

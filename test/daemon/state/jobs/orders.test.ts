@@ -2,14 +2,15 @@
 // printed, the user is charged once, and never more than the quote.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, OrderId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { estimateOrderPrice, type PrintRoomOrder } from "../../../../daemon/domain/jobs/print-room-order.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { defaultPrice } from "../../../../daemon/state/decide/jobs/price-profiles.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { JobId, OrderId, ReservationId, UserId } from "#domain/ids.ts";
+import { estimateOrderPrice, type PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
+import { keys } from "#state/storage/keys.ts";
+import { beforeUpgrade } from "../limits/counted-jobs.ts";
 import {
   acceptTestJob,
   amelie,
@@ -22,7 +23,6 @@ import {
   operator,
   printedEvidence,
 } from "../school.ts";
-import { beforeUpgrade } from "../limits/counted-jobs.ts";
 import { box, type World } from "../world.ts";
 
 const order = "o1" as OrderId;

@@ -3,30 +3,29 @@
 // print options are lost if it is converted, and files that print more pages than the box counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
-import { recordOverrun } from "../../../../daemon/state/decide/jobs/driver-passthrough.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { readerOf } from "../stored-world.ts";
+import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
   packFacts,
   plainTicket,
   type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Queue } from "../../../../daemon/domain/printers/printing.ts";
-import type { QueueDriver } from "../../../../daemon/domain/printers/queue-driver.ts";
-import { isRefusal, type RefusalCode } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
+} from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import type { QueueDriver } from "#domain/printers/queue-driver.ts";
+import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import { recordOverrun } from "#state/decide/jobs/driver-passthrough.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { messageSentence } from "#words/messages.ts";
 import {
   amelie,
   asAmelie,
@@ -38,6 +37,7 @@ import {
   operator,
   pages,
 } from "../school.ts";
+import { readerOf } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 
 const postScript = "application/postscript";

@@ -1,10 +1,10 @@
 // Tests which other payers are tried as ways out of a refusal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { type Depth, Rehearsal } from "../../../../daemon/state/release-explanation.ts";
-import { overlayState } from "../../../../daemon/state/sample-site.ts";
+import { money } from "#domain/money/money.ts";
+import { type Depth, Rehearsal } from "#state/release/release-explanation.ts";
+import { overlayState } from "#state/release/sample-site.ts";
+import { keys } from "#state/storage/keys.ts";
 import { allocate, setBudget } from "../limits/budget-fixtures.ts";
 import { changeAmelie, sendJob } from "../limits/counted-jobs.ts";
 import { readWithPeople } from "../limits/peopled-sites.ts";

@@ -3,32 +3,23 @@
 // granted credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Account, ownMoney } from "../../../../daemon/domain/money/account.ts";
-import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
 import {
   type CommandId,
   type JobId,
   type PriceName,
   type ReservationId,
   refundCommandId,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { type QuotaOwner, quotaAccount, spanAt } from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { computeCurrentCredit } from "../../../../daemon/state/current-credit.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fc } from "../../../runner/properties.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import {
-  AccountModel,
-  calculateUse,
-  type Limit,
-  type PageKind,
-  type PaidPrint,
-  type PrintOptions,
-  type Tariff,
-} from "./pricing-model.ts";
+} from "#domain/ids.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { type QuotaOwner, quotaAccount, spanAt } from "#domain/limits/quota.ts";
+import { type Account, ownMoney } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fc } from "#test/runner/properties.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import {
   acceptTestJob,
   amelie,
@@ -41,6 +32,15 @@ import {
   printedEvidence,
 } from "../school.ts";
 import { box, type World } from "../world.ts";
+import {
+  AccountModel,
+  calculateUse,
+  type Limit,
+  type PageKind,
+  type PaidPrint,
+  type PrintOptions,
+  type Tariff,
+} from "./pricing-model.ts";
 
 const zone = "Europe/Paris";
 const fullCapabilities: Capabilities = {

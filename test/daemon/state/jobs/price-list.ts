@@ -1,6 +1,6 @@
 // An independent model that prices a print one side at a time, in output order. Tests compare
-// `daemon/domain/jobs/price.ts` with it.
-import type { Page, SizeClass } from "../../../../daemon/domain/jobs/document.ts";
+// `daemon/domain/jobs/charges/price.ts` with it.
+import type { Page, SizeClass } from "#domain/jobs/document.ts";
 
 export interface PriceList {
   readonly mono: number;

@@ -2,16 +2,16 @@
 // print something that was not paid for.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PriceName, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { type PriceChange, type PriceProfile, pricesAt } from "../../../../daemon/domain/jobs/price.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import type { View } from "../../../../daemon/state/transaction-view.ts";
+import type { JobId, PriceName, PrinterName, ReservationId } from "#domain/ids.ts";
+import { type PriceChange, type PriceProfile, pricesAt } from "#domain/jobs/charges/price.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 import {
   amelie,
   asAmelie,

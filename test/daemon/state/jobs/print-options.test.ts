@@ -1,27 +1,24 @@
 // Tests the prices of print options, printers that lack them, and the defaults that a queue may have.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { type PackedFacts, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import { allFinishes, finishKinds, kindOfFinish } from "../../../../daemon/domain/jobs/finishings.ts";
-import type { PriceName, QueueName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import type { PriceName, QueueName } from "#domain/ids.ts";
 import {
   quoteCheapestImpressions,
   quoteDocument,
   quoteFirstImpressions,
   rebaseScheduledPrices,
   type UserPrices,
-} from "../../../../daemon/domain/jobs/price.ts";
-import {
-  type Capabilities,
-  defaultCapabilities,
-} from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { defaultTicket, type QueueDefaults } from "../../../../daemon/domain/printers/queue-defaults.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { listOmittedOptions } from "../../../../daemon/domain/jobs/ticket-adaptation.ts";
-import { optionValueLabel } from "../../../../daemon/words/option-labels.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+} from "#domain/jobs/charges/price.ts";
+import { planPrint } from "#domain/jobs/conversion-plan.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { allFinishes, finishKinds, kindOfFinish } from "#domain/jobs/options/finishings.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import { money } from "#domain/money/money.ts";
+import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { defaultTicket, type QueueDefaults } from "#domain/printers/queue-defaults.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { optionValueLabel } from "#words/printing/option-labels.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import {
   acceptTestJob,
   buildDocumentFacts,

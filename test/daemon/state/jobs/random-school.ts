@@ -1,20 +1,20 @@
 // Makes a school with random credit, quotas, budgets, rights and rules.
-import type { RuleAction } from "../../../../daemon/domain/limits/print-rule.ts";
-import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+
+import type { Core } from "#core.ts";
+import type { PriceName, PrinterName, UserId } from "#domain/ids.ts";
+import type { Rule, RuleAction, RuleCondition } from "#domain/limits/print-rule.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import { People } from "#state/people/people.ts";
+import { answerQuery } from "#state/queries.ts";
+import { JobIndex } from "#state/release/job-index.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { allocate, letters, setBudget, setPayer } from "../limits/budget-fixtures.ts";
 import { changeAmelie, group, setQuota } from "../limits/counted-jobs.ts";
 import type { Pick } from "../picker.ts";
 import { operator as by, colorCapabilities, createSchool, hall, pages } from "../school.ts";
 import { box, World } from "../world.ts";
-import type { Core } from "../../../../daemon/core.ts";
-import type { PriceName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Rule, RuleCondition } from "../../../../daemon/domain/limits/print-rule.ts";
-import { JobIndex } from "../../../../daemon/state/job-index.ts";
-import { People } from "../../../../daemon/state/people.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { partial } from "../../../fakes/partial.ts";
 
 export function setRandomQuota(world: World, pick: Pick): void {
   const limits = pick(

@@ -1,21 +1,15 @@
 // Tests the reservation and charge of a release, one scenario per test.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import {
-  type CommandId,
-  type JobId,
-  type PriceName,
-  type ReservationId,
-  userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import { decide } from "../../../../daemon/state/decide/index.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
+import { type CommandId, type JobId, type PriceName, type ReservationId, userAccount } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Account } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { decide } from "#state/decide/index.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,10 +1,10 @@
 // Tests what the state keeps of a person's scan preferences, and from which feature level on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { UserId } from "#domain/ids.ts";
+import { noScanning } from "#domain/jobs/scans/scan.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { operator as by, createSchool } from "../school.ts";
 
 const cloudServers = ["https://dav.example"];

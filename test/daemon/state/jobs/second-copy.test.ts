@@ -2,14 +2,15 @@
 // both boxes print the job (`test/models/hand-over.ts`).
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import { type BoxId, type JobId, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type BoxId, type JobId, userAccount } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Account } from "#domain/money/account.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { keys } from "#state/storage/keys.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
+import { listSuspenseAlarms } from "../money/suspense-rows.ts";
 import {
   amelie,
   asAmelie,
@@ -22,7 +23,6 @@ import {
   printedEvidence,
 } from "../school.ts";
 import type { World } from "../world.ts";
-import { listSuspenseAlarms } from "../money/suspense-rows.ts";
 
 const [spoolBox, keeper] = ["box-2", "box-1"] as BoxId[] as [BoxId, BoxId];
 const j1 = "j1" as JobId;

@@ -1,15 +1,15 @@
 // Tests what people are told when pages change size, and which releases must wait for their agreement.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { findChangedTerms } from "../../../../daemon/domain/jobs/job-rerouting.ts";
-import { selectablePapers } from "../../../../daemon/domain/jobs/paper-size.ts";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
-import { encodeRuleEffect } from "../../../../daemon/domain/limits/rule-effect.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
-import { effectText } from "../../../../daemon/words/rule-effect.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { planPrint } from "#domain/jobs/conversion-plan.ts";
+import { findChangedTerms } from "#domain/jobs/job-rerouting.ts";
+import { selectablePapers } from "#domain/jobs/paper/paper-size.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
+import { effectText } from "#words/printing/rule-effect.ts";
 import { amelie, asAmelie, byBox, operator, printedEvidence } from "../school.ts";
 import { type SizedJob, sendSizedJob } from "./sized-jobs.ts";
 

@@ -1,15 +1,15 @@
 // A school whose printer has given papers, with one job whose pages have given sizes.
 import assert from "node:assert/strict";
-import type { ConversionEngine } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { type DocumentFormat, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { QueueMode } from "../../../../daemon/domain/printers/printing.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import { type DocumentFormat, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { OddSizes } from "#domain/jobs/paper/odd-sizes.ts";
+import { money } from "#domain/money/money.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { QueueMode } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import { acceptTestJob, byBox, colorCapabilities, createSchool, hall, jobOf } from "../school.ts";
 import { box } from "../world.ts";
 

@@ -1,19 +1,19 @@
 // For any page sizes, papers and scaling, what reaches the printer has the size and the price that were shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { takesMedia } from "../../../../daemon/domain/jobs/paper-choice.ts";
-import { selectablePapers, sizeOfMedia } from "../../../../daemon/domain/jobs/paper-size.ts";
-import { scalings } from "../../../../daemon/domain/jobs/print-options.ts";
-import type { SizeChange } from "../../../../daemon/domain/jobs/size-change.ts";
-import { encodeRuleEffect } from "../../../../daemon/domain/limits/rule-effect.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fc } from "../../../runner/properties.ts";
+import { planPrint } from "#domain/jobs/conversion-plan.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { scalings } from "#domain/jobs/options/print-options.ts";
+import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
+import { takesMedia } from "#domain/jobs/paper/paper-choice.ts";
+import { selectablePapers, sizeOfMedia } from "#domain/jobs/paper/paper-size.ts";
+import type { SizeChange } from "#domain/jobs/paper/size-change.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fc } from "#test/runner/properties.ts";
 import { asAmelie, byBox, printedEvidence } from "../school.ts";
 import { pointsPerMm, type SizedJob, sendSizedJob } from "./sized-jobs.ts";
-import { listOmittedOptions } from "../../../../daemon/domain/jobs/ticket-adaptation.ts";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 
 type Size = SizedJob["pages"][number];
 

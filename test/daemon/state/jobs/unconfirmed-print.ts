@@ -1,6 +1,6 @@
 // A print that was settled although its printer did not confirm the cancellation.
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { keys } from "#state/storage/keys.ts";
 import { asAmelie, buildDocumentFacts, byBox, hall, jobOf, printedEvidence } from "../school.ts";
 import { box, type World } from "../world.ts";
 

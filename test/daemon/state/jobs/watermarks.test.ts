@@ -1,27 +1,23 @@
 // Tests the decision of a release that a rule stamps: its price, and what is refused instead of printing unstamped.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ConversionEngine } from "../../../../daemon/domain/jobs/conversion-plan.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
   packFacts,
   plainTicket,
   type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import type { Queue } from "../../../../daemon/domain/printers/printing.ts";
-import { isRefusal, type RefusalCode } from "../../../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import {
-  jobIdPrefixOf,
-  normalizeWatermarkNumber,
-  watermarkNumberOf,
-} from "../../../../daemon/domain/jobs/watermark.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { Cluster, OfflineBox } from "../../offline/offline-box.ts";
+} from "#domain/jobs/document.ts";
+import { jobIdPrefixOf, normalizeWatermarkNumber, watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { Cluster, OfflineBox } from "#test/daemon/offline/offline-box.ts";
 import {
   asAmelie,
   buildDocumentFacts,

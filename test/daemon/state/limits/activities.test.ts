@@ -3,10 +3,10 @@
 // permitted activities.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { answerQuery, type Query } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+import type { JobId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { answerQuery, type Query } from "#state/queries.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,11 +1,11 @@
 // Tests that an activity and its budget have one list of members, and that what the budget pays bears its code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { noActivity } from "../../../../daemon/domain/people/organisational-unit.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
+import type { JobId } from "#domain/ids.ts";
+import { noActivity } from "#domain/people/organisational-unit.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, operator as by } from "../school.ts";
 import type { World } from "../world.ts";
 import {

@@ -1,23 +1,19 @@
 // Helpers for tests of budgets: a school in which Amélie teaches in the department of letters.
-import { type BookkeepingSettings, presetAccounts } from "../../../../daemon/domain/money/bookkeeping.ts";
-import { type MonthClosing, nextMonth } from "../../../../daemon/domain/money/closed-month.ts";
-import type { CommandId } from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow, type JobRow, type MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  type BudgetOwner,
-  budgetAccount,
-  type PayerOwner,
-  type PayerSetting,
-} from "../../../../daemon/domain/limits/purse.ts";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import { userAccount } from "../../../../daemon/domain/ids.ts";
-import { beginningOf } from "../../../../daemon/runtime/days.ts";
-import type { BudgetChange } from "../../../../daemon/state/decide/limits/budgets.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { changeAmelie } from "./counted-jobs.ts";
+
+import type { CommandId } from "#domain/ids.ts";
+import { userAccount } from "#domain/ids.ts";
+import { type BudgetOwner, budgetAccount, type PayerOwner, type PayerSetting } from "#domain/limits/purse.ts";
+import type { Account } from "#domain/money/account.ts";
+import { type BookkeepingSettings, presetAccounts } from "#domain/money/bookkeeping.ts";
+import { type MonthClosing, nextMonth } from "#domain/money/closed-month.ts";
+import { isMoneyRow, type JobRow, type MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { beginningOf } from "#runtime/days.ts";
+import type { BudgetChange } from "#state/decide/limits/budgets.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 import type { World } from "../world.ts";
+import { changeAmelie } from "./counted-jobs.ts";
 
 export const letters: BudgetOwner = { kind: "department", name: "Lettres" };
 export const theatre: BudgetOwner = { kind: "activity", name: "theatre" };

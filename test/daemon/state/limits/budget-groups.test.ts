@@ -1,9 +1,9 @@
 // Tests for whom of a department its budget pays.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { answerQuery } from "#state/queries.ts";
 import { amelie, operator as by } from "../school.ts";
 import type { World } from "../world.ts";
 import { balancesOf, createBudgetSchool, letters, setBudget, setPayer, theatre } from "./budget-fixtures.ts";

@@ -1,10 +1,12 @@
 // Tests what a budget's head may change, the payer that a job names, and a quota that becomes a budget.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { BudgetOwner } from "../../../../daemon/domain/limits/purse.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { amelie, asAmelie, operator } from "../school.ts";
+import type { World } from "../world.ts";
 import {
   accountOf,
   allocate,
@@ -27,8 +29,6 @@ import {
   setQuota,
   tryRelease,
 } from "./counted-jobs.ts";
-import { amelie, asAmelie, operator } from "../school.ts";
-import type { World } from "../world.ts";
 
 const head = "u-helene" as UserId;
 const asHead = { kind: "user", name: "helene" } as const;

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type BoxId,
-  userAccount,
   type CopierName,
   copyReservationId,
   type JobId,
@@ -11,16 +10,19 @@ import {
   type PriceName,
   refundCommandId,
   unreservedChargeId,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
-import { quotaAccount } from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
+  userAccount,
+} from "#domain/ids.ts";
+import { quotaAccount } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Command } from "#state/commands.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
+import { messageSentence } from "#words/messages.ts";
+import { amelie, asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
+import { box, type World } from "../world.ts";
 import {
   accountOf,
   allocate,
@@ -44,8 +46,6 @@ import {
   settle,
   tryRelease,
 } from "./counted-jobs.ts";
-import { amelie, asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
-import { box, type World } from "../world.ts";
 
 const copier = "library" as CopierName;
 

@@ -8,20 +8,22 @@ import {
   type ReservationId,
   refundCommandId,
   type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { Share } from "../../../../daemon/domain/limits/budget.ts";
-import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { readCards, readWithPeople } from "./peopled-sites.ts";
-import { PrintObstacles } from "../../../../daemon/state/print-obstacles.ts";
-import { describePurse } from "../../../../daemon/state/queries/limits/budgets.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
-import { Rehearsal } from "../../../../daemon/state/release-explanation.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
-import { stepSentence } from "../../../../daemon/words/release-steps.ts";
-import { amelie, asAmelie, byBox, hall, operator as by } from "../school.ts";
+} from "#domain/ids.ts";
+import type { Share } from "#domain/limits/budget.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { money } from "#domain/money/money.ts";
+import { movedChargeId } from "#domain/money/moved-charge.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { IndexedPerson } from "#state/people/people-index.ts";
+import { describePurse } from "#state/queries/limits/budgets.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import { PrintObstacles } from "#state/release/print-obstacles.ts";
+import { Rehearsal } from "#state/release/release-explanation.ts";
+import { keys } from "#state/storage/keys.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { stepSentence } from "#words/printing/release-steps.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { amelie, asAmelie, operator as by, byBox, hall } from "../school.ts";
 import { readerOf } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 import { balancesOf, createBudgetSchool, letters, setBudget, setPayer } from "./budget-fixtures.ts";
@@ -36,9 +38,7 @@ import {
   settle,
   tryRelease,
 } from "./counted-jobs.ts";
-import { movedChargeId } from "../../../../daemon/domain/money/moved-charge.ts";
-import { partial } from "../../../fakes/partial.ts";
-import type { IndexedPerson } from "../../../../daemon/state/people-index.ts";
+import { readCards, readWithPeople } from "./peopled-sites.ts";
 
 const purse = "department:Lettres";
 const copier = "library" as CopierName;

@@ -1,16 +1,24 @@
 // Tests the money and terms of budgets: allocations, refills, limits, warnings, removal, and who may do what.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { actorOfKey } from "../../../../daemon/domain/access/api-key.ts";
-import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
-import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { BudgetOwner } from "../../../../daemon/domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import { actorOfKey } from "#domain/access/api-key.ts";
+import { dateAt } from "#domain/calendar.ts";
+import type { CommandId, UserId } from "#domain/ids.ts";
+import type { Refill } from "#domain/limits/budget.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
+import type { Command } from "#state/commands.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { amelie, byBox, operator } from "../school.ts";
+import { listMailOrders } from "../stored-world.ts";
+import type { World } from "../world.ts";
 import {
   accountOf,
   allocate,
@@ -23,14 +31,6 @@ import {
   theatre,
 } from "./budget-fixtures.ts";
 import { isRefused, print, refund, release, sendJob } from "./counted-jobs.ts";
-import { amelie, byBox, operator } from "../school.ts";
-import { listMailOrders } from "../stored-world.ts";
-import type { World } from "../world.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import { dateAt } from "../../../../daemon/domain/calendar.ts";
-import { sumBy } from "../../../../daemon/domain/sum.ts";
 
 const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
 const monthly = (way: Refill["way"], amount: number): Refill => ({

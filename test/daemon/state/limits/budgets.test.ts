@@ -1,10 +1,12 @@
 // Tests budgets that pay for prints: which purse is chosen, what is charged, and what is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { encodeRuleEffect } from "../../../../daemon/domain/limits/rule-effect.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { amelie, asAmelie, byBox, createSchool, operator } from "../school.ts";
+import type { World } from "../world.ts";
 import {
   accountOf,
   allocate,
@@ -18,8 +20,6 @@ import {
   theatre,
 } from "./budget-fixtures.ts";
 import { beforeUpgrade, changeAmelie, print, release, sendJob, settle, tryRelease } from "./counted-jobs.ts";
-import { amelie, asAmelie, byBox, createSchool, operator } from "../school.ts";
-import type { World } from "../world.ts";
 
 const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
 

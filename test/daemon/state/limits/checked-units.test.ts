@@ -3,11 +3,13 @@
 // if a print rule has changed what the user was shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { RuleAction } from "../../../../daemon/domain/limits/print-rule.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import type { RuleAction } from "#domain/limits/print-rule.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
+import type { World } from "../world.ts";
 import {
   changeAmelie,
   createQuotaSchool,
@@ -19,8 +21,6 @@ import {
   settle,
   tryRelease,
 } from "./counted-jobs.ts";
-import { asAmelie, byBox, createSchool, hall, operator } from "../school.ts";
-import type { World } from "../world.ts";
 
 function lastActivities(world: World): readonly (string | undefined)[] {
   const { activity, namedActivity } = world.rows.findLast((row) => row.kind === "job") as JobRow;

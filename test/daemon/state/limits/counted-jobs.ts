@@ -1,14 +1,14 @@
 // Helpers for tests of quotas and refunds: they print as Amélie and read her quotas as the API does.
 import assert from "node:assert/strict";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { type JobId, type ReservationId, refundCommandId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Quota, QuotaOwner } from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { defined } from "#domain/defined.ts";
+import { type JobId, type ReservationId, refundCommandId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Quota, QuotaOwner } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { answerQuery } from "#state/queries.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,15 +1,15 @@
 // Tests the overview of groups: the order of the cards, disagreements, and groups that cannot print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { GroupCard, GroupFacts } from "../../../../daemon/domain/limits/group-overview.ts";
-import type { PriceName } from "../../../../daemon/domain/ids.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Unit } from "../../../../daemon/domain/people/organisational-unit.ts";
-import { limitsOf, type Quota } from "../../../../daemon/domain/limits/quota.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { PersonKinds } from "../../../../daemon/state/person-kinds.ts";
-import { SampleSite } from "../../../../daemon/state/sample-site.ts";
+import type { PriceName } from "#domain/ids.ts";
+import type { GroupCard, GroupFacts } from "#domain/limits/group-overview.ts";
+import { limitsOf, type Quota } from "#domain/limits/quota.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { PersonKinds } from "#state/people/person-kinds.ts";
+import { SampleSite } from "#state/release/sample-site.ts";
+import { keys } from "#state/storage/keys.ts";
 import { operator as by, createSchool } from "../school.ts";
 import { allocate, setBudget, setPayer } from "./budget-fixtures.ts";
 import { addPerson, addPrinter, readCards, readWithPeople } from "./peopled-sites.ts";

@@ -1,30 +1,26 @@
 // Tests the right `never`: it wins over every yes at every door, and clients that know only yes and no keep it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  judgeRight,
-  mayOverrideBlackRule,
-  type Rights,
-} from "../../../../daemon/domain/limits/access-right.ts";
-import type { CopierName, JobId, OrderId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { listScanTargets, noScanning } from "../../../../daemon/domain/jobs/scan.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { readAllRights } from "../../../../daemon/state/rights.ts";
+import type { CopierName, JobId, OrderId } from "#domain/ids.ts";
+import { listScanTargets, noScanning } from "#domain/jobs/scans/scan.ts";
+import { judgeRight, mayOverrideBlackRule, type Rights } from "#domain/limits/access-right.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { readAllRights } from "#state/limits/rights.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import {
   acceptTestJob,
   amelie,
   asAmelie,
   buildDocumentFacts,
+  operator as by,
   byBox,
   colorCapabilities,
   createSchool,
   hall,
   jobOf,
-  operator as by,
   pages,
 } from "../school.ts";
 import { box, type World } from "../world.ts";

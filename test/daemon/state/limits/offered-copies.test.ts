@@ -1,9 +1,6 @@
 // Tests what quotas offer of copies, scans and print-room orders.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { restIdOf } from "../../../../daemon/domain/jobs/job-parts.ts";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import type { CopierService, CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
 import {
   type BoxId,
   type CopierName,
@@ -13,20 +10,23 @@ import {
   type PriceName,
   unreservedChargeId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
-import { type BeyondQuota, type Quota, quotaAccount } from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { listAffordableFunctions } from "../../../../daemon/features/copiers/allowed-functions.ts";
-import type { UnbookedPages } from "../../../../daemon/features/copiers/copier-state-file.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { formatQuotaUsage, person, refund, sendJob, setQuota, settle, tryRelease } from "./counted-jobs.ts";
+} from "#domain/ids.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import { type BeyondQuota, type Quota, quotaAccount } from "#domain/limits/quota.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import type { CopierService, CopierTerms } from "#domain/printers/copier.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { listAffordableFunctions } from "#features/copiers/allowed-functions.ts";
+import type { UnbookedPages } from "#features/copiers/copier-state-file.ts";
+import type { Command } from "#state/commands.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { amelie, asAmelie, byBox, createSchool, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
+import { formatQuotaUsage, person, refund, sendJob, setQuota, settle, tryRelease } from "./counted-jobs.ts";
 
 const copier = "library" as CopierName;
 const order = "o1" as OrderId;

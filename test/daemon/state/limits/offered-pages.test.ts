@@ -1,18 +1,20 @@
 // Tests quotas that offer pages: what is offered, what is paid or refused beyond them, jams and refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { TimedReader } from "../../../../daemon/state/transaction-view.ts";
-import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import { type JobId, type PriceName, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
-import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
-import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type JobId, type PriceName, userAccount } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { TimedReader } from "#state/storage/transaction-view.ts";
+import { amelie, createSchool, hall, operator } from "../school.ts";
+import type { World } from "../world.ts";
 import {
   beforeUpgrade,
   changeAmelie,
@@ -28,8 +30,6 @@ import {
   settle,
   tryRelease,
 } from "./counted-jobs.ts";
-import { amelie, createSchool, hall, operator } from "../school.ts";
-import type { World } from "../world.ts";
 
 const thenPaid = { offered: { beyond: "credit" } } as const;
 const thenRefused = { offered: { beyond: "refuse" } } as const;

@@ -1,15 +1,15 @@
 // Helpers for tests of what pages say about people: sites with several people and printers, and real prints in them.
-import type { CommandId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { GroupCard } from "../../../../daemon/domain/limits/group-overview.ts";
-import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { People } from "../../../../daemon/state/people.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+import type { CommandId, PrinterName, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { GroupCard } from "#domain/limits/group-overview.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { People } from "#state/people/people.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { operator as by, colorCapabilities, hall, pages } from "../school.ts";
 import type { World } from "../world.ts";
 import { sendJob, settle, tryRelease } from "./counted-jobs.ts";

@@ -1,17 +1,19 @@
 // Tests that quotas, grants, refills and hours follow the place's calendar and its sites' time zones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CalendarChange } from "../../../../daemon/domain/boxes/place-calendar.ts";
-import type { Span } from "../../../../daemon/domain/calendar.ts";
-import type { CommandId, TillName } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
-import { findDayStart } from "../../../../daemon/runtime/days.ts";
-import { computeCurrentCredit } from "../../../../daemon/state/current-credit.ts";
-import { calendarOf } from "../../../../daemon/state/place-time.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import { amelie, byBox, operator as by } from "../school.ts";
+import type { CalendarChange } from "#domain/boxes/place-calendar.ts";
+import type { Span } from "#domain/calendar.ts";
+import type { CommandId, TillName } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs, hourMs } from "#domain/time-units.ts";
+import { findDayStart } from "#runtime/days.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { calendarOf } from "#state/place-time.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import { describeBridges, describeCalendar } from "#words/calendar.ts";
+import { amelie, operator as by, byBox } from "../school.ts";
 import { box, type World } from "../world.ts";
 import { accountOf, createBudgetSchool, letters, setBudget } from "./budget-fixtures.ts";
 import {
@@ -25,8 +27,6 @@ import {
   print,
   setQuota,
 } from "./counted-jobs.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { describeBridges, describeCalendar } from "../../../../daemon/words/calendar.ts";
 
 const [paris, reunion, martinique] = ["Europe/Paris", "Indian/Reunion", "America/Martinique"];
 const semesters = { terms: ["09-01", "02-01"] };

@@ -1,29 +1,28 @@
 // Tests the rule that asks somebody else: who may answer, what a yes holds for, and who is told.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mustStore } from "../stored-world.ts";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, OrderId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Approver } from "../../../../daemon/domain/limits/print-approval.ts";
-import { withMonochrome } from "../../../../daemon/domain/limits/print-rule.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
+import type { JobId, OrderId, PriceName, UserId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Approver } from "#domain/limits/print-approval.ts";
+import { withMonochrome } from "#domain/limits/print-rule.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Message } from "#domain/reports/user-notification.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
 import {
   acceptTestJob,
   amelie,
   asAmelie,
   buildDocumentFacts,
+  operator as by,
   createSchool,
   hall,
   jobOf,
-  operator as by,
 } from "../school.ts";
-import { listMailOrders } from "../stored-world.ts";
+import { listMailOrders, mustStore } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 
 const job = "j1" as JobId;

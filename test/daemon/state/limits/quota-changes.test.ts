@@ -2,7 +2,8 @@
 // size must never give the user a second allotment of pages for the same days.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
+import { operator } from "../school.ts";
 import {
   beforeUpgrade,
   changeAmelie,
@@ -18,7 +19,6 @@ import {
   setQuota,
   settle,
 } from "./counted-jobs.ts";
-import { operator } from "../school.ts";
 
 const january = (day: number): number => Date.UTC(2026, 0, day, 8);
 

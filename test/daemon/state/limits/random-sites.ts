@@ -1,10 +1,10 @@
 // Builds random sites: nested groups, departments, activities, budgets, payers, quotas, grants, rights, prices and rules.
-import type { PriceName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Ticks } from "../../../../daemon/domain/limits/access-right.ts";
-import type { RuleAction, RuleCondition } from "../../../../daemon/domain/limits/print-rule.ts";
-import { type BudgetOwner, type PayerSetting, toBudgetName } from "../../../../daemon/domain/limits/purse.ts";
-import type { Quota, QuotaOwner } from "../../../../daemon/domain/limits/quota.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import type { PriceName, PrinterName, UserId } from "#domain/ids.ts";
+import type { Ticks } from "#domain/limits/access-right.ts";
+import type { RuleAction, RuleCondition } from "#domain/limits/print-rule.ts";
+import { type BudgetOwner, type PayerSetting, toBudgetName } from "#domain/limits/purse.ts";
+import type { Quota, QuotaOwner } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
 import type { Pick } from "../picker.ts";
 import { amelie, operator as by, createSchool } from "../school.ts";
 import type { World } from "../world.ts";

@@ -2,23 +2,13 @@
 // and can be changed or reset. When one is used up, the refusal names it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type JobId,
-  type ReservationId,
-  refundCommandId,
-  type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import {
-  type QuotaAccount,
-  type QuotaOwner,
-  type QuotaUnit,
-  quotaAccount,
-} from "../../../../daemon/domain/limits/quota.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import { type JobId, type ReservationId, refundCommandId, type UserId } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { type QuotaAccount, type QuotaOwner, type QuotaUnit, quotaAccount } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,17 +1,17 @@
 // Tests how access rights, opening hours, confidential documents and print rules affect a release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { matchesWildcard, type Rule } from "../../../../daemon/domain/limits/print-rule.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { allLanguages } from "../../../../daemon/words/languages.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { matchesWildcard, type Rule } from "#domain/limits/print-rule.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { allLanguages } from "#words/languages.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,11 +1,11 @@
 // Tests the account that a sender types in a print dialog: how it is found, and when the job waits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { Rehearsal } from "../../../../daemon/state/release-explanation.ts";
-import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Rehearsal } from "#state/release/release-explanation.ts";
+import { keys } from "#state/storage/keys.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { amelie, asAmelie, createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
 import { lastJobRow } from "./budget-fixtures.ts";

@@ -2,19 +2,19 @@
 // had paid from the start.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
-import { verifyLedger } from "../../../../daemon/books/ledger-verification.ts";
-import { sumTakings } from "../../../../daemon/books/period-totals.ts";
-import { sumUserUsage } from "../../../../daemon/books/queries.ts";
-import { computeReport } from "../../../../daemon/books/report-queries.ts";
-import { type ReservationId, refundCommandId } from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { movedChargeId } from "../../../../daemon/domain/money/moved-charge.ts";
-import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { rowsOfCommand } from "../../../fakes/api-books.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { verifyLedger } from "#books/ledger-verification.ts";
+import { sumUserUsage } from "#books/queries.ts";
+import { sumTakings } from "#books/reports/period-totals.ts";
+import { computeReport } from "#books/reports/report-queries.ts";
+import { type ReservationId, refundCommandId } from "#domain/ids.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { movedChargeId } from "#domain/money/moved-charge.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
+import { rowsOfCommand } from "#test/fakes/api/api-books.ts";
 import {
   accountOf,
   allocate,

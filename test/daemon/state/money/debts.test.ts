@@ -1,8 +1,8 @@
 // Tests setting a credit limit on a user who is in debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CommandId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { type CommandId, userAccount } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 
 test("a user in debt cannot be given a credit limit until the debt is paid", () => {

@@ -3,18 +3,12 @@
 // or own) that paid for the print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ownMoney } from "../../../../daemon/domain/money/account.ts";
-import {
-  type CommandId,
-  type JobId,
-  type ReservationId,
-  refundCommandId,
-  userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type CommandId, type JobId, type ReservationId, refundCommandId, userAccount } from "#domain/ids.ts";
+import { ownMoney } from "#domain/money/account.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { keys } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,17 +1,17 @@
 // Tests a box that a token brings back: the payments in its journal wait, and each is decided once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
-import { type BoxId, type CommandId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { listSuspendedRows, type SuspendedRow } from "#books/searches/suspense.ts";
+import type { BoxRecord } from "#domain/boxes/box.ts";
+import { type BoxId, type CommandId, type UserId, userAccount } from "#domain/ids.ts";
+import { totalAmount } from "#domain/sum.ts";
+import type { Command } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
 import { amelie, createSchool } from "../school.ts";
 import { box, type World } from "../world.ts";
-import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
-import { listSuspendedRows, type SuspendedRow } from "../../../../daemon/books/suspense.ts";
-import { totalAmount } from "../../../../daemon/domain/sum.ts";
 import { suspenseBalanceOf } from "./suspense-rows.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

@@ -1,11 +1,11 @@
 // Tests that an observer's machine gives back what a person paid into it, and nothing else.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+import { type CommandId, rowId, takeBackCommandId, type UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { otherBox } from "../access/authority-samples.ts";
 import { amelie, byBox as by, createSchool, desk, operator } from "../school.ts";
 import { box } from "../world.ts";

@@ -1,9 +1,10 @@
 // An independent model of the accounts that predicts the outcome of each command. It sees only outcomes and
 // never reads the state.
-import type { Page } from "../../../../daemon/domain/jobs/document.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { RefusalCode } from "../../../../daemon/domain/refusal.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Page } from "#domain/jobs/document.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
 import {
   costOf,
   costOfPartialPrint,

@@ -1,7 +1,7 @@
 // Tests that no sequence of moves, refunds and debts turns a gift into cash, or taxes an amount twice or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reviewWorld } from "../../../fakes/api-books.ts";
+import { reviewWorld } from "#test/fakes/api/api-books.ts";
 import { setPayer } from "../limits/budget-fixtures.ts";
 import { person, setQuota } from "../limits/counted-jobs.ts";
 import { amelie } from "../school.ts";

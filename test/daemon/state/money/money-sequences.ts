@@ -1,16 +1,11 @@
 // Plays sequences of money commands for one person, beside a model that shares no code with the decisions. The model
 // knows what each pocket should hold, and which amount should have borne VAT.
-import {
-  type PriceName,
-  type ReservationId,
-  type RowId,
-  refundCommandId,
-} from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { movedChargeId } from "../../../../daemon/domain/money/moved-charge.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { sumBy } from "../../../../daemon/domain/sum.ts";
+import { type PriceName, type ReservationId, type RowId, refundCommandId } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { movedChargeId } from "#domain/money/moved-charge.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import { allocate, letters, setBudget } from "../limits/budget-fixtures.ts";
 import { changeAmelie, print } from "../limits/counted-jobs.ts";
 import { amelie, operator as by } from "../school.ts";

@@ -2,13 +2,6 @@
 // outcome and charge must match an independent model of the accounts and prices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Account, spendableCredit } from "../../../../daemon/domain/money/account.ts";
-import {
-  type DocumentFacts,
-  type Page,
-  plainTicket,
-  type Ticket,
-} from "../../../../daemon/domain/jobs/document.ts";
 import {
   type CommandId,
   type JobId,
@@ -16,19 +9,21 @@ import {
   type ReservationId,
   type UserId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { findUnbalancedCurrency, isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { FinalState } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fc } from "../../../runner/properties.ts";
-import * as book from "./money-model.ts";
+} from "#domain/ids.ts";
+import type { FinalState } from "#domain/jobs/charges/page-count-evidence.ts";
+import { type DocumentFacts, type Page, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { type Account, spendableCredit } from "#domain/money/account.ts";
+import { findUnbalancedCurrency, isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, Outcome } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fc } from "#test/runner/properties.ts";
 import type { PriceList, SampleOrder } from "../jobs/price-list.ts";
 import { amelie, byBox, createSchool, hall, jobOf, operator, printedEvidence } from "../school.ts";
 import { box, type World } from "../world.ts";
+import * as book from "./money-model.ts";
 
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 

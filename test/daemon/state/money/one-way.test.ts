@@ -2,10 +2,10 @@
 // every payer, quota and VAT rule.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, OrderId } from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { defaultPrice } from "../../../../daemon/state/decide/jobs/price-profiles.ts";
+import type { CommandId, OrderId } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
 import { createBudgetSchool, lastJobRow, letters, setBudget, setPayer } from "../limits/budget-fixtures.ts";
 import {
   changeAmelie,

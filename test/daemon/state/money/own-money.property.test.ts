@@ -3,19 +3,13 @@
 // debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, dateAt } from "../../../../daemon/domain/calendar.ts";
-import {
-  type PaymentId,
-  type ReservationId,
-  type RowId,
-  type UserId,
-  userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { isSweep } from "../../../runner/sweeps.ts";
-import { Bursary, pagePrice, zone } from "./pockets.ts";
+import { addDays, dateAt } from "#domain/calendar.ts";
+import { type PaymentId, type ReservationId, type RowId, type UserId, userAccount } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { amelie, operator as by } from "../school.ts";
+import { Bursary, pagePrice, zone } from "./pockets.ts";
 
 interface Person {
   readonly id: UserId;

@@ -2,13 +2,13 @@
 // Also tests that reversing a payment can leave a debt, which only a new payment settles.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { spendableCredit } from "../../../../daemon/domain/money/account.ts";
-import { splitRefundToGrants } from "../../../../daemon/domain/money/grant.ts";
-import { type RowId, reversalCommandId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
+import { type RowId, reversalCommandId, userAccount } from "#domain/ids.ts";
+import { spendableCredit } from "#domain/money/account.ts";
+import { splitRefundToGrants } from "#domain/money/grant.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { acceptTestJob, amelie, buildDocumentFacts, operator as by, jobOf } from "../school.ts";
+import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
 import { listSuspenseAlarms } from "./suspense-rows.ts";
 
 const refusalOf = (outcome: unknown): string | undefined =>

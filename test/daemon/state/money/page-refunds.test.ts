@@ -2,9 +2,9 @@
 // reports agree afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
-import { listJobCharges } from "../../../../daemon/books/queries.ts";
-import { computeReport } from "../../../../daemon/books/report-queries.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { listJobCharges } from "#books/queries.ts";
+import { computeReport } from "#books/reports/report-queries.ts";
 import {
   type CopierName,
   copyReservationId,
@@ -13,11 +13,11 @@ import {
   type OrderId,
   type PriceName,
   unreservedChargeId,
-} from "../../../../daemon/domain/ids.ts";
-import { restIdOf } from "../../../../daemon/domain/jobs/job-parts.ts";
-import type { JobRow, MoneyRow, Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money, zero } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+} from "#domain/ids.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
   beforeUpgrade,
   changeAmelie,

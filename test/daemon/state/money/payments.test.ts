@@ -2,7 +2,6 @@
 // Also covers refund requests, pay-outs and transfers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
 import {
   type CommandId,
   type ContractName,
@@ -14,15 +13,16 @@ import {
   reversalCommandId,
   type UserId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow, type MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { type Money, money } from "../../../../daemon/domain/money/money.ts";
-import type { Payment, PaymentMode } from "../../../../daemon/domain/money/payment.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { decide } from "../../../../daemon/state/decide/index.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
+} from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import { isMoneyRow, type MoneyRow } from "#domain/money/ledger.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { Payment, PaymentMode } from "#domain/money/payment.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { decide } from "#state/decide/index.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

@@ -1,6 +1,6 @@
 // Test shorthands for the commands that move a user's money, and for reading the resulting balances.
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import { defined } from "../../../../daemon/domain/defined.ts";
+
+import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
   type ContractName,
@@ -15,14 +15,15 @@ import {
   takeBackCommandId,
   type UserId,
   userAccount,
-} from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Payment } from "../../../../daemon/domain/money/payment.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { PayForm } from "../../../../daemon/domain/money/till.ts";
-import type { Outcome } from "../../../../daemon/state/commands.ts";
-import type { JournalFact } from "../../../../daemon/state/journal.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+} from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { Payment } from "#domain/money/payment.ts";
+import type { PayForm } from "#domain/money/till.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { Outcome } from "#state/commands.ts";
+import type { JournalFact } from "#state/journal.ts";
+import { keys } from "#state/storage/keys.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
 import {
   acceptTestJob,

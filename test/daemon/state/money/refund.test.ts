@@ -8,14 +8,14 @@ import {
   type ReservationId,
   refundCommandId,
   type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { refuse } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { decide } from "../../../../daemon/state/decide/index.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { View } from "../../../../daemon/state/transaction-view.ts";
+} from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { refuse } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { decide } from "#state/decide/index.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

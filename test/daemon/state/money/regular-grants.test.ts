@@ -2,14 +2,14 @@
 // user's group or the grant's schedule changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Span, spans } from "../../../../daemon/domain/calendar.ts";
-import { listRemainingGrants } from "../../../../daemon/domain/money/grant.ts";
-import { userAccount } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { findNextGrant, type GrantedAccount } from "../../../../daemon/domain/money/regular-grant.ts";
-import { keys, type Meta } from "../../../../daemon/state/keys.ts";
-import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
+import { type Span, spans } from "#domain/calendar.ts";
+import { userAccount } from "#domain/ids.ts";
+import { listRemainingGrants } from "#domain/money/grant.ts";
+import { money } from "#domain/money/money.ts";
+import { findNextGrant, type GrantedAccount } from "#domain/money/regular-grant.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import { amelie, operator as by } from "../school.ts";
+import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
 
 /** Amélie's school on Monday 5 January 2026. */
 class School extends Bursary {

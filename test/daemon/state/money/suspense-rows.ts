@@ -1,7 +1,7 @@
 // Reads from ledger rows what went to the suspense account.
-import { isMoneyRow, type Row } from "../../../../daemon/domain/money/ledger.ts";
-import { suspendedAmountOf } from "../../../../daemon/domain/money/suspense.ts";
-import { sumBy } from "../../../../daemon/domain/sum.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import { suspendedAmountOf } from "#domain/money/suspense.ts";
+import { sumBy } from "#domain/sum.ts";
 
 /** Lists why amounts went to suspense, and which journal entries could not be booked. */
 export const listSuspenseAlarms = (rows: readonly Row[]): string[] =>

@@ -1,28 +1,22 @@
 // Tests that reports, pages and the suspense account agree with the ledger's legs, before and after a row is cleared.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readBudgetUse } from "../../../../daemon/books/budget-use.ts";
-import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
-import { verifyLedger } from "../../../../daemon/books/ledger-verification.ts";
-import { sumTakings } from "../../../../daemon/books/period-totals.ts";
-import { sumUserUsage } from "../../../../daemon/books/queries.ts";
-import { computeReport, computeTransactionsReport } from "../../../../daemon/books/report-queries.ts";
-import { listSuspendedRows } from "../../../../daemon/books/suspense.ts";
-import {
-  type CommandId,
-  type JobId,
-  type OrderId,
-  refundCommandId,
-  undoIdOf,
-} from "../../../../daemon/domain/ids.ts";
-import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
-import { isMoneyRow, type Row } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { ClearingWay } from "../../../../daemon/domain/money/suspense.ts";
-import { noSums } from "../../../../daemon/domain/reports/report.ts";
-import { totalAmount } from "../../../../daemon/domain/sum.ts";
-import { defaultPrice } from "../../../../daemon/state/decide/jobs/price-profiles.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { BooksFile } from "#books/ledger-database.ts";
+import { verifyLedger } from "#books/ledger-verification.ts";
+import { sumUserUsage } from "#books/queries.ts";
+import { readBudgetUse } from "#books/reports/budget-use.ts";
+import { sumTakings } from "#books/reports/period-totals.ts";
+import { computeReport, computeTransactionsReport } from "#books/reports/report-queries.ts";
+import { listSuspendedRows } from "#books/searches/suspense.ts";
+import { type CommandId, type JobId, type OrderId, refundCommandId, undoIdOf } from "#domain/ids.ts";
+import { budgetAccount } from "#domain/limits/purse.ts";
+import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { ClearingWay } from "#domain/money/suspense.ts";
+import { noSums } from "#domain/reports/report.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
+import { keys } from "#state/storage/keys.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
 import {
   accountOf,
@@ -34,7 +28,7 @@ import {
   setPayer,
 } from "../limits/budget-fixtures.ts";
 import { changeAmelie } from "../limits/counted-jobs.ts";
-import { acceptTestJob, amelie, buildDocumentFacts, createSchool, jobOf, operator as by } from "../school.ts";
+import { acceptTestJob, amelie, buildDocumentFacts, operator as by, createSchool, jobOf } from "../school.ts";
 import { box, type World } from "../world.ts";
 import { suspenseBalanceOf } from "./suspense-rows.ts";
 
@@ -134,7 +128,7 @@ test("the print of a job that ended elsewhere counts with its pages, also if the
   assert.deepEqual(readSums(printCutOff(world, deleteJob).rows), [10, 0, 0, 0, 5_000]);
 });
 
-test("charging a large print after all needs a fresh proof", () => {
+test("charging a large print after all needs re-authentication", () => {
   const world = createSchool();
   world.must({ name: "set-price", by, profile: { name: defaultPrice, mono: money(60_000) } });
   const row = lastMoneyRow(printCutOff(world, declareDead))?.id ?? assert.fail();

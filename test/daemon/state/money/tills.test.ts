@@ -1,26 +1,21 @@
 // Tests the cash desk: money moving through a till, its receipts, counts and closings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Actor } from "../../../../daemon/domain/access/actor.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import {
   type BoxId,
   type CommandId,
   type RowId,
   takeBackCommandId,
-  userAccount,
   type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import { isPosted, type MoneyRow, type TillRow } from "../../../../daemon/domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../../daemon/domain/money/money.ts";
-import { formatReceiptNumber } from "../../../../daemon/domain/money/receipt-numbers.ts";
-import {
-  type Amounts,
-  noAmounts,
-  type TillState,
-  tillAccount,
-} from "../../../../daemon/domain/money/till.ts";
-import type { Role } from "../../../../daemon/domain/people/user.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+  userAccount,
+} from "#domain/ids.ts";
+import { isPosted, type MoneyRow, type TillRow } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
+import { formatReceiptNumber } from "#domain/money/receipt-numbers.ts";
+import { type Amounts, noAmounts, type TillState, tillAccount } from "#domain/money/till.ts";
+import type { Role } from "#domain/people/user.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, byBox, createSchool, desk, operator } from "../school.ts";
 import type { World } from "../world.ts";
 

@@ -16,9 +16,9 @@ import {
   takeBackCommandId,
   type UserId,
   undoIdOf,
-} from "../../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../../daemon/domain/money/money.ts";
+} from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import {
   acceptTestJob,
   amelie,

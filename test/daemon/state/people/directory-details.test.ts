@@ -1,18 +1,18 @@
 // Tests what the state keeps of a directory: ends that are lifted, unusual logins, long runs, and where its secrets go.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { minuteMs } from "../../../../daemon/domain/time-units.ts";
-import type { Source } from "../../../../daemon/domain/people/user-source.ts";
-import { keepRunAlive } from "../../../../daemon/features/directories/sources/run-heartbeat.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { createSchool, operator as by } from "../school.ts";
+import type { Accounting } from "#accounting.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { keepRunAlive } from "#features/directories/sources/run-heartbeat.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { Command } from "#state/commands.ts";
+import { keys } from "#state/storage/keys.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { operator as by, createSchool } from "../school.ts";
 import { box, type World } from "../world.ts";
 
 const source = "school" as SourceName;

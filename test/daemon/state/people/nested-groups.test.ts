@@ -1,29 +1,29 @@
 // Tests groups in groups in the state: what a person inherits, and which nesting is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { storeLimits } from "../../../../cluster/store.ts";
-import type { Actor } from "../../../../daemon/domain/access/actor.ts";
-import type { CopierName, JobId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Unit } from "../../../../daemon/domain/people/organisational-unit.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { computeCurrentCredit } from "../../../../daemon/state/current-credit.ts";
-import { hasAdminRightAt } from "../../../../daemon/state/decide/jobs/delegations.ts";
-import { groupsOf } from "../../../../daemon/state/groups.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { quotaLimitsFor } from "../../../../daemon/state/remaining-quota.ts";
+import { storeLimits } from "#cluster/store.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { CopierName, JobId, PriceName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { hasAdminRightAt } from "#state/decide/jobs/delegations.ts";
+import { quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { groupsOf } from "#state/people/groups.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import {
   acceptTestJob,
   amelie,
   asAmelie,
   buildDocumentFacts,
+  operator as by,
   byBox,
   createSchool,
   hall,
   jobOf,
-  operator as by,
 } from "../school.ts";
 import { decideAside } from "../stored-world.ts";
 import { box, type World } from "../world.ts";

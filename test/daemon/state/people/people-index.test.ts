@@ -2,14 +2,14 @@
 // and search.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openAccount } from "../../../../daemon/domain/money/account.ts";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { foldForSearch, splitSearchWords } from "../../../../daemon/domain/search-text.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { PeopleIndex, type PeopleQuery, peopleColumns } from "../../../../daemon/state/people-index.ts";
-import { fc } from "../../../runner/properties.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { PeopleIndex, type PeopleQuery, peopleColumns } from "#state/people/people-index.ts";
+import { fc } from "#test/runner/properties.ts";
 
 interface SamplePerson {
   readonly n: number;

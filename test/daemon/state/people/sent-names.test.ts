@@ -1,15 +1,15 @@
 // Tests which person a name means that a computer sends with a job.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Domains } from "../../../../daemon/domain/people/login.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { hourMs } from "../../../../daemon/domain/time-units.ts";
-import { readWindowsName } from "../../../../daemon/features/sign-in/providers/attributes.ts";
-import { PeopleIndex } from "../../../../daemon/state/people-index.ts";
-import { findTypedName, matchSentName } from "../../../../daemon/state/queries/people/name-lookup.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { defined } from "#domain/defined.ts";
+import type { ProviderName, SourceName, UserId } from "#domain/ids.ts";
+import type { Domains } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
+import { hourMs } from "#domain/time-units.ts";
+import { readWindowsName } from "#features/sign-in/providers/attributes.ts";
+import { PeopleIndex } from "#state/people/people-index.ts";
+import { findTypedName, matchSentName } from "#state/queries/people/name-lookup.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { operator as by, createSchool } from "../school.ts";
 import { box } from "../world.ts";
 

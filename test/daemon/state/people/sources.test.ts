@@ -2,18 +2,15 @@
 // users with the same name, and keep their money when they leave.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Account } from "../../../../daemon/domain/money/account.ts";
-import type { AccountId, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import {
-  type BrowserSession,
-  isSessionOfCurrentStay,
-} from "../../../../daemon/domain/access/session-lifetime.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import type { SourceRun } from "../../../../daemon/domain/people/user-source.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import type { SyncAnswer } from "../../../../daemon/state/decide/people/directories.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { type BrowserSession, isSessionOfCurrentStay } from "#domain/access/session-lifetime.ts";
+import type { AccountId, SourceName, UserId } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { User } from "#domain/people/user.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import type { SyncAnswer } from "#state/decide/people/directories.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
 

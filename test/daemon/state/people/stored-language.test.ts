@@ -1,7 +1,7 @@
 // Tests that a person's language is stored only once every box can handle it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keys } from "../../../../daemon/state/keys.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, asAmelie, createSchool } from "../school.ts";
 
 test("beside an older box, only French and English are stored", () => {

@@ -1,9 +1,9 @@
 // The members of units are counted from an index. The counts have to be those of a walk through all people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expandGroups, type Nesting } from "../../../../daemon/domain/people/group-nesting.ts";
-import type { User } from "../../../../daemon/domain/people/user.ts";
-import { PeopleIndex } from "../../../../daemon/state/people-index.ts";
+import { expandGroups, type Nesting } from "#domain/people/group-nesting.ts";
+import type { User } from "#domain/people/user.ts";
+import { PeopleIndex } from "#state/people/people-index.ts";
 
 const createPerson = (n: number, year: number): User =>
   ({

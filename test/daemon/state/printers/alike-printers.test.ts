@@ -1,16 +1,16 @@
 // A job is decided once for each kind of printer. The answers have to be those of deciding at every printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
-import type { Printer, Queue } from "../../../../daemon/domain/printers/printing.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { money } from "#domain/money/money.ts";
+import type { Printer, Queue } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
+import { answerQuery } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { changeAmelie, sendJob } from "../limits/counted-jobs.ts";
 import { operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
 import type { World } from "../world.ts";

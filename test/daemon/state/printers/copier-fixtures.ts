@@ -1,6 +1,6 @@
 // Commands for tests in which Amélie uses a copier that has the prices of the hall's printer.
-import type { CopierName, JobId } from "../../../../daemon/domain/ids.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { CopierName, JobId } from "#domain/ids.ts";
+import type { Command } from "#state/commands.ts";
 import { amelie, byBox, hall, operator } from "../school.ts";
 
 export const library = "library" as CopierName;

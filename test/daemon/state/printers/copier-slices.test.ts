@@ -1,14 +1,14 @@
 // Tests the money that a session at a copier reserves. Amélie has 1.00, and a black side costs 0.05.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, CopierName, UserId } from "../../../../daemon/domain/ids.ts";
-import { sliceLifetimeMs } from "../../../../daemon/domain/money/copier-slice.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import { computeSlice } from "../../../../daemon/features/copiers/slice-keeper.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
+import type { BoxId, CopierName, UserId } from "#domain/ids.ts";
+import { sliceLifetimeMs } from "#domain/money/copier-slice.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { computeSlice } from "#features/copiers/slice-keeper.ts";
+import type { Command } from "#state/commands.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
 import { balancesOf, createBudgetSchool } from "../limits/budget-fixtures.ts";
 import { person, sendJob, setQuota, tryRelease } from "../limits/counted-jobs.ts";
 import { amelie, byBox, createSchool, operator } from "../school.ts";

@@ -2,7 +2,6 @@
 // beyond the credit limit. If the user is unknown, nobody is charged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierReview, CopierService } from "../../../../daemon/domain/printers/copier.ts";
 import {
   type CommandId,
   type CopierName,
@@ -10,15 +9,16 @@ import {
   type JobId,
   type PriceName,
   refundCommandId,
-} from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
-import type { CopiesAnswer } from "../../../../daemon/state/decide/printers/copier-charges.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
-import type { Query } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
+} from "#domain/ids.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { CopierReview, CopierService } from "#domain/printers/copier.ts";
+import type { CopiesAnswer } from "#state/decide/printers/copier-charges.ts";
+import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import type { Query } from "#state/queries.ts";
+import { keys } from "#state/storage/keys.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { amelie, byBox, createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
 

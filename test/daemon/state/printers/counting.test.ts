@@ -2,9 +2,9 @@
 // because of that knowledge, and when the box discards it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import { countingOf, type Printer } from "../../../../daemon/domain/printers/printing.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
+import type { JobId } from "#domain/ids.ts";
+import { countingOf, type Printer } from "#domain/printers/printing.ts";
+import { keys } from "#state/storage/keys.ts";
 import { acceptTestJob, asAmelie, byBox, createSchool, hall, operator, printedEvidence } from "../school.ts";
 import { box, type World } from "../world.ts";
 

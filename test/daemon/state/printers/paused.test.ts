@@ -1,8 +1,8 @@
 // Tests a queue that an administrator has paused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
+import { plainTicket } from "#domain/jobs/document.ts";
 import {
   acceptTestJob,
   asAmelie,

@@ -2,15 +2,15 @@
 // the values before and after where they matter.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boxOutOfUseMs } from "../../../../daemon/domain/boxes/box.ts";
-import type { PriceName } from "../../../../daemon/domain/ids.ts";
-import type { AuditRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command, CommandName } from "../../../../daemon/state/commands.ts";
-import { findCommandEntry } from "../../../../daemon/state/decide/command-list.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { fc } from "../../../runner/properties.ts";
+import { boxOutOfUseMs } from "#domain/boxes/box.ts";
+import type { PriceName } from "#domain/ids.ts";
+import type { AuditRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName } from "#state/commands.ts";
+import { findCommandEntry } from "#state/decide/command-list.ts";
+import { keys } from "#state/storage/keys.ts";
+import { fc } from "#test/runner/properties.ts";
 import { by } from "../kept-fields-fixtures.ts";
 import { samples } from "../kept-fields-samples.ts";
 import { createSampleWorld } from "../sample-world.ts";

@@ -2,14 +2,14 @@
 // preferences, and is deleted once confirmed. The number of messages is limited.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { storeLimits } from "../../../../cluster/store.ts";
-import type { CommandId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { MailOrder } from "../../../../daemon/domain/reports/mail-queue.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { type Message, withMessage } from "../../../../daemon/domain/reports/user-notification.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { messageSentence } from "../../../../daemon/words/messages.ts";
+import { storeLimits } from "#cluster/store.ts";
+import type { CommandId, JobId, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { MailOrder } from "#domain/reports/mail-queue.ts";
+import { type Message, withMessage } from "#domain/reports/user-notification.ts";
+import { keys } from "#state/storage/keys.ts";
+import { messageSentence } from "#words/messages.ts";
 import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "../school.ts";
 import { setFeatureLevel } from "../stored-world.ts";
 import { box, type World } from "../world.ts";

@@ -1,7 +1,7 @@
 // Types and helpers for the actions of simulated users, including retries.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../../daemon/domain/money/money.ts";
-import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
 import type { SiteBox } from "../box.ts";
 import type { Person } from "../school.ts";
 import type { Site } from "../site.ts";

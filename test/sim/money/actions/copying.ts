@@ -1,5 +1,5 @@
 // Simulated people at copiers that lock and that only count.
-import { defined } from "../../../../daemon/domain/defined.ts";
+import { defined } from "#domain/defined.ts";
 import { type CopyRequest, counterLagMs } from "../copier.ts";
 import { purses } from "../school.ts";
 import { type Action, cutAfterLending, type Scene } from "./action.ts";

@@ -1,7 +1,7 @@
 // Simulated actions on credit: grants, overdrafts, corrections, transfers, pay-outs, vouchers and debts.
-import type { Span } from "../../../../daemon/domain/calendar.ts";
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Span } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { dateOf, dayMs } from "../audit/calendar.ts";
 import { admin, euros, groups, zone } from "../school.ts";
 import { type Action, actorOf, executeWithRetries, ownMoneyAt, pickAmount, type Scene } from "./action.ts";

@@ -1,7 +1,7 @@
 // The simulated finance office, which moves charges to other payers and closes months.
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { refundCommandId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import { refundCommandId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { monthOf, periodAt, startOfMonth } from "../audit/calendar.ts";
 import { admin, budgets, purses, zone } from "../school.ts";
 import { type Action, executeWithRetries, type Scene } from "./action.ts";

@@ -1,7 +1,7 @@
 // Simulated orders of the print room, which are printed, jam, are canceled half-way or are finished by hand.
-import type { OrderId, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { OrderId, UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command } from "#state/commands.ts";
 import { admin, euros } from "../school.ts";
 import { type Action, actorOf, executeWithRetries, type Scene } from "./action.ts";
 import { type Document, paperOf, release, sendDocument } from "./printing.ts";

@@ -1,6 +1,6 @@
 // Simulated administrators who fund budgets, choose who pays, and move groups into other groups.
-import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
-import type { BudgetOwner, PayerOwner } from "../../../../daemon/domain/limits/purse.ts";
+import type { Refill } from "#domain/limits/budget.ts";
+import type { BudgetOwner, PayerOwner } from "#domain/limits/purse.ts";
 import { admin, budgets, classes, euros, groups, purses, years, zone } from "../school.ts";
 import type { Site } from "../site.ts";
 import { type Action, executeWithRetries, type Scene } from "./action.ts";

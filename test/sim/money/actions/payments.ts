@@ -1,7 +1,7 @@
 // Simulated online payments: users pay, banks reverse payments and reinstate them, and notifications arrive
 // twice, out of order or late.
-import type { ProviderPayment } from "../../../../daemon/demo/payments/provider-server.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { ProviderPayment } from "#demo/payments/provider-server.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "../audit/calendar.ts";
 import { keptOf, type ProviderEvent } from "../provider.ts";
 import { contract, euros } from "../school.ts";

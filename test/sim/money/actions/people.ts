@@ -1,9 +1,9 @@
 // Simulated actions on users, who join, change group or department, leave and are erased, and on guests
 // without an account.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { closeUser } from "../../../../daemon/features/people/account-closing.ts";
-import { eraseUser } from "../../../../daemon/features/privacy/erasing.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { closeUser } from "#features/people/account-closing.ts";
+import { eraseUser } from "#features/privacy/erasing.ts";
 import { activities, admin, departments, enrolmentCommand, type Person, pickGroup } from "../school.ts";
 import type { Site } from "../site.ts";
 import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";

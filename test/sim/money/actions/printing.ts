@@ -1,15 +1,15 @@
 // Simulated prints, and changes of their prices. The auditor is told of all paper as it comes out.
-import { defined } from "../../../../daemon/domain/defined.ts";
-import { packFacts, plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import { restIdOf } from "../../../../daemon/domain/jobs/job-parts.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
-import { newJob } from "../../boxes/jobs.ts";
-import { hall } from "../../boxes/wallets.ts";
+import { defined } from "#domain/defined.ts";
+import type { JobId, ReservationId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { Purse } from "#domain/limits/purse.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Command, CommandName, Outcome } from "#state/commands.ts";
+import { newJob } from "#test/sim/boxes/jobs.ts";
+import { hall } from "#test/sim/boxes/wallets.ts";
 import type { Paper } from "../audit/observations.ts";
 import { activities, admin, euros, prices, purses } from "../school.ts";
 import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";

@@ -1,6 +1,6 @@
 // Simulated administrators who set, change and reset quotas.
-import type { Span } from "../../../../daemon/domain/calendar.ts";
-import type { Quota, QuotaOwner } from "../../../../daemon/domain/limits/quota.ts";
+import type { Span } from "#domain/calendar.ts";
+import type { Quota, QuotaOwner } from "#domain/limits/quota.ts";
 import { activities, admin, departments, euros, zone } from "../school.ts";
 import type { Site } from "../site.ts";
 import type { Action, Scene } from "./action.ts";

@@ -1,15 +1,10 @@
 // Simulated refunds of prints, copies and orders: in full, by amount or by pages, and sometimes too large or
 // repeated.
-import { defined } from "../../../../daemon/domain/defined.ts";
-import {
-  type OrderId,
-  type ReservationId,
-  refundCommandId,
-  type UserId,
-} from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { defined } from "#domain/defined.ts";
+import { type OrderId, type ReservationId, refundCommandId, type UserId } from "#domain/ids.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { commandIdOf, moneyRows } from "../audit/observations.ts";
 import { applyMove } from "../audit/records.ts";
 import type { EventName } from "../events.ts";

@@ -1,9 +1,9 @@
 // Simulated cashiers, who work whether or not their box is linked, and the administrator who moves a till to
 // another box.
-import { type TillName, takeBackCommandId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { noAmounts, type TillState } from "../../../../daemon/domain/money/till.ts";
+import { type TillName, takeBackCommandId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { noAmounts, type TillState } from "#domain/money/till.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import type { SiteBox } from "../box.ts";
 import { admin, euros, tills } from "../school.ts";
 import { type Action, executeWithRetries, ownMoneyAt, pickAmount, type Scene } from "./action.ts";

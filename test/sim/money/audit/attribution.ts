@@ -1,6 +1,6 @@
 // Checks the department and activity that each ledger row names. They must be the ones that the job was
 // really checked against and charged to, and never ones that a client merely claimed.
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import type { Check, Observation, Report } from "./observations.ts";
 import type { Records } from "./records.ts";
 

@@ -1,8 +1,8 @@
 // Checks that a budget receives only allocations, refills and refunds, pays only charges, and never pays more
 // than it had when the pages were made, unless it is without limit. Each period is refilled once.
-import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { Refill } from "#domain/limits/budget.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import { periodAt } from "./calendar.ts";
 import {
   accountOfPurse,

@@ -1,5 +1,5 @@
 // The auditor's own calendar, for a school nine hours ahead of UTC. Times are ms since 1970.
-import type { Span } from "../../../../daemon/domain/calendar.ts";
+import type { Span } from "#domain/calendar.ts";
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;

@@ -1,7 +1,7 @@
 // Checks that months are closed once, in their order and after their end, that each row of a budget stands in one
 // statement, the first that could know it, and that no statement changes.
-import type { BudgetStatement, ClosedMonth } from "../../../../daemon/domain/money/closed-month.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { BudgetStatement, ClosedMonth } from "#domain/money/closed-month.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { monthOf, periodAt, startOfMonth } from "./calendar.ts";
 import {
   accountOfPurse,

@@ -1,8 +1,8 @@
 // Keeps the log of the sides that copiers made, and finds them again in the jobs that boxes book. Checks that each
 // side is booked once, to the person who made it; only sides of nobody, or in doubt, may be listed without a person.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import {
   type Check,
   type CopiedSide,

@@ -1,8 +1,8 @@
 // Checks that copies beyond the credit are a debt, that the person and the desk see it, and that nothing is released
 // on credit until it is paid or forgiven.
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import {
   type Answer,
   type Check,

@@ -2,8 +2,8 @@
 // of credit between users respects the credit that is set aside for boxes to spend offline. The transfer
 // first takes that credit back from connected boxes, and never gives away credit that a cut-off box still
 // holds.
-import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import {
   type Answer,
   type Check,

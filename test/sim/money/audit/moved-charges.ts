@@ -1,7 +1,7 @@
 // Checks that a charge moves to another payer as one whole refund and one charge in one transaction, with a reason.
 // The job keeps its value at list price, and only a member's charge goes to a budget.
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import {
   type Answer,
   type Check,

@@ -1,16 +1,16 @@
 // Types of everything that the auditor observes: requests and responses, paper, and ledger rows. It imports
 // only types from the product.
-import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { BudgetUse } from "../../../../daemon/books/budget-use.ts";
-import type { Takings } from "../../../../daemon/books/period-totals.ts";
-import type { SuspendedRow } from "../../../../daemon/books/suspense.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import type { ReportLine, ReportResult } from "../../../../daemon/domain/reports/report.ts";
-import type { ClosedMonth } from "../../../../daemon/domain/money/closed-month.ts";
-import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow, Row } from "../../../../daemon/domain/money/ledger.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BudgetUse } from "#books/reports/budget-use.ts";
+import type { Takings } from "#books/reports/period-totals.ts";
+import type { SuspendedRow } from "#books/searches/suspense.ts";
+import type { BoxId, JobId, UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { ClosedMonth } from "#domain/money/closed-month.ts";
+import type { MoneyRow, Row } from "#domain/money/ledger.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { ReportLine, ReportResult } from "#domain/reports/report.ts";
+import type { Command, Outcome } from "#state/commands.ts";
 
 /** A committed command with the rows that it wrote. */
 export interface Booking {

@@ -1,7 +1,7 @@
 // Checks that offered pages have their value at list price, that only a quota
 // offers pages, and that a refund of money returns paid pages before offered ones.
-import type { JobId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobId } from "#domain/ids.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import { type Check, changeOfPurse, type Observation, type Report } from "./observations.ts";
 import { termsDuring } from "./quota-terms.ts";
 import { type PriceList, priceOf, type Records } from "./records.ts";

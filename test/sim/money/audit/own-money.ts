@@ -2,8 +2,8 @@
 // The auditor tracks both balances for each person. Where the rules allow several results, it assumes the one
 // that is best for the person. This gives an upper bound on the own money that a correct product can show or
 // pay out.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import {
   type Check,
   creditIn,

@@ -1,6 +1,6 @@
 // Checks for each job that paper = charged + offered + owed + listed. The paper is what the auditor saw come out, at
 // the prices of that moment. An order is worth its share of the quote, whatever happened to it afterwards.
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import {
   type Check,
   changeOfPurse,

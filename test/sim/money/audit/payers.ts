@@ -1,8 +1,8 @@
 // Checks that each job is paid by one purse, and by the right one: the job's choice, the budget of its activity,
 // the person's payer, that of their groups, their department's budget, or else their credit.
-import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { PayerSetting } from "../../../../daemon/domain/limits/purse.ts";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { PayerSetting } from "#domain/limits/purse.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import {
   accountOfPurse,
   type Check,

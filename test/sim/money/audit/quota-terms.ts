@@ -1,7 +1,7 @@
 // Lists the versions of a quota's settings (its terms) that could be in force for the quota's owner at a
 // given time. There can be several, because a change made without the `now` flag might take effect only in
 // the next quota period.
-import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
+import type { Quota } from "#domain/limits/quota.ts";
 import { periodAt } from "./calendar.ts";
 import type { Records } from "./records.ts";
 import type { Timeline } from "./timeline.ts";

@@ -1,7 +1,8 @@
 // Computes a quota's usage from the auditor's own records of paper and refunds. The result is a range if the
 // rules allow several answers.
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Quota, QuotaUnit } from "../../../../daemon/domain/limits/quota.ts";
+
+import type { Quota, QuotaUnit } from "#domain/limits/quota.ts";
+import type { JobRow } from "#domain/money/ledger.ts";
 import { periodAt } from "./calendar.ts";
 import { type Paper, sum } from "./observations.ts";
 import { type Terms, termsDuring } from "./quota-terms.ts";

@@ -1,7 +1,8 @@
 // Checks three rules about quotas. A person's quota follows that person. The limits shown are ones that an
 // administrator set. Each page printed in the quota's period is counted once, minus refunded pages.
-import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/limits/quota.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
+
+import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
+import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "#domain/limits/quota.ts";
 import { dateOf, periodAt } from "./calendar.ts";
 import {
   type Answer,

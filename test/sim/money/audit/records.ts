@@ -1,13 +1,14 @@
 // The auditor's records, shared by all its checks: the settings that administrators made, and the balances
 // that the ledger rows add up to.
-import type { Refill, Share } from "../../../../daemon/domain/limits/budget.ts";
-import type { GrantPlan } from "../../../../daemon/domain/money/grant-plan.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow, Row } from "../../../../daemon/domain/money/ledger.ts";
-import type { PayerSetting } from "../../../../daemon/domain/limits/purse.ts";
-import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
-import type { QuotaUse } from "../../../../daemon/domain/limits/quota-usage.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { Refill, Share } from "#domain/limits/budget.ts";
+import type { PayerSetting } from "#domain/limits/purse.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import type { QuotaUse } from "#domain/limits/quota-usage.ts";
+import type { GrantPlan } from "#domain/money/grant-plan.ts";
+import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import {
   type Check,
   type Choice,

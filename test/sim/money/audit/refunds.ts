@@ -1,7 +1,7 @@
 // Checks that every charge can be refunded, only to the account that paid, and never beyond the amount paid.
 // Also checks that once a print room order is accepted, no quota refuses it later.
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { Command } from "#state/commands.ts";
 import { dayMs } from "./calendar.ts";
 import {
   type Answer,

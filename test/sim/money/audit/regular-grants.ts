@@ -1,8 +1,9 @@
 // Checks recurring grants of credit. When a person changes group, the new group's schedule of grants applies
 // at once, taking into account the credit already granted. Credit is never granted twice for the same day.
-import type { GrantPlan } from "../../../../daemon/domain/money/grant-plan.ts";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+
+import type { UserId } from "#domain/ids.ts";
+import type { GrantPlan } from "#domain/money/grant-plan.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { dateOf, type Period, periodAt } from "./calendar.ts";
 import {
   type Check,

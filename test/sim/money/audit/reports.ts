@@ -1,7 +1,7 @@
 // Checks that every sum of money in a report is the sum of the ledger's legs in its period, and that the reports of
 // a whole life count all the paper that came out.
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import type { ReportLine, ReportSums } from "../../../../daemon/domain/reports/report.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
+import type { ReportLine, ReportSums } from "#domain/reports/report.ts";
 import {
   accountOfPurse,
   type Check,

@@ -1,6 +1,6 @@
 // Checks that a member spends no more of a budget in a period than their share. What a cut-off box made is left out,
 // because it may count to the period from which it was lent.
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { periodAt } from "./calendar.ts";
 import { type Check, changeOfPurse, moneyRows, type Observation, type Report } from "./observations.ts";
 import type { Records } from "./records.ts";

@@ -1,6 +1,6 @@
 // Checks that a row leaves the suspense account once and whole, to its own payer or as a write-off, and that the
 // product lists exactly the rows that are still there.
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type Check, legOn, moneyRows, type Observation, type Report } from "./observations.ts";
 
 export class SuspenseCheck implements Check {

@@ -1,9 +1,9 @@
 // Checks the tills. Each receipt number is used once. Every opening amount of cash (float) and every cash
 // count that a cashier entered is recorded. If the opening amount differs from the cash last left in the
 // drawer, the difference is booked. The till's record of transactions passes verification.
-import type { Row } from "../../../../daemon/domain/money/ledger.ts";
-import type { Till, TillLine } from "../../../../daemon/domain/money/till.ts";
-import type { Command } from "../../../../daemon/state/commands.ts";
+import type { Row } from "#domain/money/ledger.ts";
+import type { Till, TillLine } from "#domain/money/till.ts";
+import type { Command } from "#state/commands.ts";
 import {
   type Answer,
   type Check,

@@ -1,6 +1,6 @@
 // Checks that pages have the date, the groups, the quota period and the VAT of the moment when they were made,
 // however late they are booked. `paper.ts` checks that of their price, and `payers.ts` of their payer.
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import { dateOf } from "./calendar.ts";
 import { type Check, creditIn, firstPartOf, type Observation, type Report } from "./observations.ts";
 import type { CheckWindow, Records } from "./records.ts";

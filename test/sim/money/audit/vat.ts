@@ -1,6 +1,6 @@
 // Checks that every incoming payment carries the VAT rate in force on the day of payment, and that a reversal
 // carries the same rate as the ledger row being reversed.
-import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { MoneyRow } from "#domain/money/ledger.ts";
 import {
   type Check,
   commandIdOf,

@@ -1,6 +1,6 @@
 // Checks that every payment notification that a box acknowledged with HTTP 200 is either booked or reported
 // as a discrepancy, however late it came. Also checks that nothing is credited twice.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
+import type { UserId } from "#domain/ids.ts";
 import {
   type Check,
   creditIn,

@@ -1,10 +1,10 @@
 // Details of one API call: parameters, request body, response, refusals and a curl example.
 import { Code, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { ApiDocument, Content } from "../../../../daemon/http/openapi-document.ts";
-import { CopyField } from "../../../shared/copy-field.tsx";
-import { Hint } from "../../../shared/states.tsx";
-import { useWords } from "../../../shared/words.tsx";
+import type { ApiDocument, Content } from "#http/openapi-document.ts";
+import { CopyField } from "#shared/forms/copy-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import classes from "./api.module.css";
 import { buildCurlExample } from "./example.ts";
 import { CallParameters, describeType, SchemaFields } from "./fields.tsx";

@@ -1,9 +1,9 @@
 // Lists a schema's fields with their types, and nested fields below their parent.
 import { Badge, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { ApiDocument, Parameter, Schema } from "../../../../daemon/http/openapi-document.ts";
-import { Hint } from "../../../shared/states.tsx";
-import { useWords, type Words } from "../../../shared/words.tsx";
+import type { ApiDocument, Parameter, Schema } from "#http/openapi-document.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import classes from "./api.module.css";
 import { formatRange, resolveSchema } from "./openapi.ts";
 

@@ -1,8 +1,8 @@
 // Reads the OpenAPI document for the API page: groups and searches calls, and resolves schema references.
 
-import type { RouteName } from "../../../../daemon/contract.ts";
-import type { ApiDocument, Method, Operation, Schema } from "../../../../daemon/http/openapi-document.ts";
-import type { Subject } from "../../../../daemon/http/schemas/subjects.ts";
+import type { RouteName } from "#contract.ts";
+import type { ApiDocument, Method, Operation, Schema } from "#http/openapi-document.ts";
+import type { Subject } from "#http/schemas/subjects.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 
 export interface Call extends Operation {

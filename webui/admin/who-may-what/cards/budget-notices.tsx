@@ -2,11 +2,11 @@
 import { Anchor, Text } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "wouter";
-import { CheckboxField } from "../../../shared/choices.tsx";
-import type { Bound } from "../../../shared/form.tsx";
-import { useApi } from "../../../shared/queries.ts";
-import { useWords, type Words } from "../../../shared/words.tsx";
-import { useUnitNames } from "../../parts/unit-names.ts";
+import { useUnitNames } from "#admin/parts/unit-names.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { useApi } from "#shared/queries.ts";
 import { type BudgetPlan, matchDepartments, planAdmission, planWithdrawal } from "./budget-plan.ts";
 import classes from "./cards.module.css";
 import { type Budget, type Card, type CardProps, type Pays, useOverview } from "./overview.ts";

@@ -1,5 +1,5 @@
 // Works out how the budgets of departments must change so that a group's payer is the one that was chosen.
-import { foldForSearch, includesGroup } from "../../../../daemon/words/index.ts";
+import { foldForSearch, includesGroup } from "#words/index.ts";
 import type { Budget, Card } from "./overview.ts";
 
 type Group = Pick<Card, "name" | "parents" | "people" | "departments" | "budgetUsers">;

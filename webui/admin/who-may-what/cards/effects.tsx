@@ -1,9 +1,9 @@
 // Says on a card which settings have no effect, and for whom.
 import { Anchor, Stack } from "@mantine/core";
 import { Link } from "wouter";
-import { describeWinner } from "../../../../daemon/words/print-terms.ts";
-import { useWords } from "../../../shared/words.tsx";
-import { accountUrl } from "../../parts/urls.ts";
+import { accountUrl } from "#admin/parts/urls.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { describeWinner } from "#words/printing/print-terms.ts";
 import classes from "./cards.module.css";
 import { FetchedCard } from "./fetched-card.tsx";
 import type { Part } from "./line.tsx";

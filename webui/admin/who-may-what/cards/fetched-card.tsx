@@ -1,8 +1,8 @@
 // Fetches one group's card, which then names the members that it counts.
 import { Skeleton } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useApi } from "../../../shared/queries.ts";
-import { ProblemNotice } from "../../../shared/states.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { type Card, indexOverview } from "./overview.ts";
 
 export function FetchedCard({

@@ -1,11 +1,11 @@
 // The line "Limit" of a card: quotas, what an empty budget does, rules and opening hours.
 import { Anchor, Checkbox, Stack } from "@mantine/core";
 import { Link } from "wouter";
-import { describeQuota, nameQuota } from "../../../../daemon/words/print-terms.ts";
-import { callApi } from "../../../shared/api.ts";
-import { useFields } from "../../../shared/fields.ts";
-import { useWords, type Words } from "../../../shared/words.tsx";
-import { unitUrl } from "../../parts/unit-kinds.ts";
+import { unitUrl } from "#admin/parts/unit-kinds.ts";
+import { callApi } from "#shared/api.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { describeQuota, nameQuota } from "#words/printing/print-terms.ts";
 import { QuotaForm } from "../quota-form.tsx";
 import { findLoss, markLoss } from "./effects.tsx";
 import { Line, type Part } from "./line.tsx";

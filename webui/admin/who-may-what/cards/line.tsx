@@ -1,7 +1,7 @@
 // One line of a card: its heading, then short parts whose underlined words open the setting behind them.
 import { type ReactNode, useState } from "react";
-import { toUpperStart } from "../../../../daemon/words/format.ts";
-import { useWords } from "../../../shared/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { toUpperStart } from "#words/format.ts";
 import classes from "./cards.module.css";
 
 export interface Part {

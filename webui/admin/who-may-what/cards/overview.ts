@@ -1,7 +1,7 @@
 // The overview that the cards of groups show, and the types of its parts.
 import { createContext, useContext } from "react";
-import type { OverviewView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
-import { foldForSearch } from "../../../../daemon/words/index.ts";
+import type { OverviewView } from "#features/who-may-what/routes/overview.ts";
+import { foldForSearch } from "#words/index.ts";
 import type { PrinterFunction } from "../ticks.ts";
 
 export type Card = OverviewView["cards"][number];

@@ -1,5 +1,5 @@
 // Saves what goes with a group's payer, for its card and for the setup wizard: budgets and the regular gift.
-import { callApi } from "../../../shared/api.ts";
+import { callApi } from "#shared/api.ts";
 import type { Budget, Card } from "./overview.ts";
 
 /** An amount for each period. Without an amount there is none. */

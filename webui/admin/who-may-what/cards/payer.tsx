@@ -1,10 +1,10 @@
 // The line "Who pays" of a card: offered pages, payer, share, gift, price, and the budgets that may also be chosen.
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import { priceTitle } from "../../../../daemon/words/price-names.ts";
-import { namePayer } from "../../../../daemon/words/print-terms.ts";
-import { useWords, type Words } from "../../../shared/words.tsx";
-import { usePermissions } from "../../parts/permissions.tsx";
+import { usePermissions } from "#admin/parts/permissions.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
+import { priceTitle } from "#words/money/price-names.ts";
+import { namePayer } from "#words/printing/print-terms.ts";
 import classes from "./cards.module.css";
 import { findLoss, markLoss } from "./effects.tsx";
 import { listQuotaParts, quotaWord } from "./limits.tsx";

@@ -1,11 +1,11 @@
 // The form that sets a group's share of the prices.
 import { NumberInput } from "@mantine/core";
-import { priceTitle } from "../../../../daemon/words/price-names.ts";
-import { foldForSearch } from "../../../../daemon/words/index.ts";
-import { callApi } from "../../../shared/api.ts";
-import { NativeSelectField } from "../../../shared/choices.tsx";
-import { useFields } from "../../../shared/fields.ts";
-import { useWords } from "../../../shared/words.tsx";
+import { callApi } from "#shared/api.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { foldForSearch } from "#words/index.ts";
+import { priceTitle } from "#words/money/price-names.ts";
 import { type CardProps, useOverview } from "./overview.ts";
 import { useAsOpened, WordForm } from "./sentence.tsx";
 

@@ -1,10 +1,10 @@
 // The line "Forbidden" of a card: a group's bans and permissions, and the form behind their words.
 import { Radio, Stack } from "@mantine/core";
-import { callApi } from "../../../shared/api.ts";
-import { NativeSelectField } from "../../../shared/choices.tsx";
-import { useFields } from "../../../shared/fields.ts";
-import { LongSelect } from "../../../shared/long-select.tsx";
-import { useWords, type Words } from "../../../shared/words.tsx";
+import { callApi } from "#shared/api.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
+import { useFields } from "#shared/forms/fields.ts";
+import { LongSelect } from "#shared/forms/long-select.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 import {
   type PrinterFunction,
   type PrinterSelection,

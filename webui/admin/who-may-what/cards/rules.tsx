@@ -1,14 +1,14 @@
 // What a card says of a group's print rules.
 import { Stack } from "@mantine/core";
 import type { ReactNode } from "react";
-import { toLowerStart, toUpperStart } from "../../../../daemon/words/format.ts";
-import { usePermissions } from "../../parts/permissions.tsx";
+import { usePermissions } from "#admin/parts/permissions.tsx";
+import { toLowerStart, toUpperStart } from "#words/format.ts";
 import { describeConditions, describeRuleAction, type Rule } from "../rule-words.ts";
+import { useRuleWords } from "../use-rule-words.ts";
 import classes from "./cards.module.css";
 import type { Part } from "./line.tsx";
 import { type Card, useOverview } from "./overview.ts";
 import { Opener, useClose } from "./sentence.tsx";
-import { useRuleWords } from "../use-rule-words.ts";
 
 /** Names a group's only rule, or counts its rules and lists them on a click. */
 export function useRulePart(card: Card, open: (id: string) => void): Part | undefined {

@@ -11,12 +11,12 @@ import {
   useRef,
   useState,
 } from "react";
-import type { Key, Values } from "../../../../daemon/words/index.ts";
-import { fill } from "../../../../daemon/words/say.ts";
-import { useAction } from "../../../shared/actions.ts";
-import { Form, FormFoot } from "../../../shared/form.tsx";
-import { useWords } from "../../../shared/words.tsx";
-import { usePermissions, type Permission } from "../../parts/permissions.tsx";
+import { type Permission, usePermissions } from "#admin/parts/permissions.tsx";
+import { useAction } from "#shared/actions.ts";
+import { Form, FormFoot } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import type { Key, Values } from "#words/index.ts";
+import { fill } from "#words/say.ts";
 import classes from "./cards.module.css";
 
 interface SentenceProps<K extends Key> {

@@ -2,15 +2,15 @@
 import { IconAlertTriangle, IconBan } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
-import { useWords } from "../../../shared/words.tsx";
-import { Allowed } from "../../parts/permissions.tsx";
+import { Allowed } from "#admin/parts/permissions.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { QuotaForm } from "../quota-form.tsx";
 import classes from "./cards.module.css";
 import { FetchedCard } from "./fetched-card.tsx";
-import { type Card, type CardProps, type Disagreement, everybody, useOverview } from "./overview.ts";
 import { EmptyBudgetForm } from "./limits.tsx";
+import { type Card, type CardProps, type Disagreement, everybody, useOverview } from "./overview.ts";
 import { PayerWordForm } from "./payer-form.tsx";
 import { ShareWordForm } from "./prices.tsx";
-import { QuotaForm } from "../quota-form.tsx";
 import { listPlaces, RightWordForm } from "./rights.tsx";
 import { Edit } from "./sentence.tsx";
 

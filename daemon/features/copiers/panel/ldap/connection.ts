@@ -1,10 +1,10 @@
 // One connection of a copier: reads its LDAP messages one at a time, starts TLS, and closes it when it is idle.
 import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import { acceptTls, type Tls } from "../../../../runtime/tls.ts";
-import type { Core } from "../../../../core.ts";
-import { yieldToEventLoop } from "../../../../runtime/event-loop.ts";
-import { isFault } from "../../../../runtime/faults.ts";
+import type { Core } from "#core.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import { isFault } from "#runtime/faults.ts";
+import { acceptTls, type Tls } from "#runtime/network/tls.ts";
 import { LdapConversation, type PanelClient } from "./conversation.ts";
 import {
   decodeRequest,

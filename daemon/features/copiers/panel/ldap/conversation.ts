@@ -1,5 +1,5 @@
 // Answers the requests of one LDAP connection, and remembers who has bound on it.
-import { type PanelOutcome, panelBindNameOf } from "../../../../domain/printers/copier-panel.ts";
+import { type PanelOutcome, panelBindNameOf } from "#domain/printers/copier-panel.ts";
 import {
   buildBaseEntry,
   buildPersonEntry,

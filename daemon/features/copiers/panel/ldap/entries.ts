@@ -1,6 +1,7 @@
 // The entries that a copier can read. Pure.
-import { panelBase } from "../../../../domain/printers/copier-panel.ts";
-import type { User } from "../../../../domain/people/user.ts";
+
+import type { User } from "#domain/people/user.ts";
+import { panelBase } from "#domain/printers/copier-panel.ts";
 import { type Entry, oids, type SearchRequest } from "./messages.ts";
 import { personNameOf } from "./names.ts";
 

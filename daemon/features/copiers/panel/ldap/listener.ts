@@ -1,9 +1,9 @@
 // Listens for LDAP, and closes every connection that does not come from a copier before it reads a byte.
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import type { Listen } from "../../../../../config/index.ts";
-import { peerAddressOf } from "../../../../runtime/client-address.ts";
-import { ConnectionLimiter } from "../../../../runtime/connection-limiter.ts";
+import type { Listen } from "#config/index.ts";
+import { peerAddressOf } from "#runtime/network/client-address.ts";
+import { ConnectionLimiter } from "#runtime/network/connection-limiter.ts";
 import { type ConnectionParts, LdapConnection } from "./connection.ts";
 import type { PanelClient } from "./conversation.ts";
 

@@ -5,7 +5,7 @@ import {
   encodeElement,
   encodeInteger,
   readStrictly,
-} from "../../../../printing/printers/snmp/ber.ts";
+} from "#printing/printers/snmp/ber.ts";
 
 /** A sign-in's longest request, a search that names many attributes, has a few hundred bytes. */
 export const maxMessageBytes = 8_192;

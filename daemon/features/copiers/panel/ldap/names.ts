@@ -1,5 +1,5 @@
 // Reads and writes the names by which copiers bind and search (RFC 4514). Pure.
-import { panelBase } from "../../../../domain/printers/copier-panel.ts";
+import { panelBase } from "#domain/printers/copier-panel.ts";
 
 /** The attributes under which copiers look for what somebody typed as their login. */
 export const loginAttributes: readonly string[] = [

@@ -1,10 +1,10 @@
 // Asks the directory API of a cloud: with a token that is renewed, patiently when the service is busy, and at no
 // other address than the API's own.
-import type { Clock } from "../../../../runtime/clock.ts";
-import { CloudError, isPassing } from "../../../../runtime/clouds/cloud-problem.ts";
-import { type CloudAnswer, requestJson } from "../../../../runtime/clouds/cloud-request.ts";
-import { type CloudCredentials, CloudTokens } from "../../../../runtime/clouds/cloud-tokens.ts";
-import type { HttpClient } from "../../../../runtime/outgoing/http-client.ts";
+import type { Clock } from "#runtime/clock.ts";
+import { CloudError, isPassing } from "#runtime/clouds/cloud-problem.ts";
+import { type CloudAnswer, requestJson } from "#runtime/clouds/cloud-request.ts";
+import { type CloudCredentials, CloudTokens } from "#runtime/clouds/cloud-tokens.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
 import type { SourceProblem, SourceProblemCode } from "../source-problem.ts";
 
 export type JsonObject = CloudAnswer["body"];

@@ -1,7 +1,7 @@
 // Gives each person of a cloud a login of their own. `nora@school.example` and `nora@pupils.school.example` would
 // both be `nora`: whoever had that login keeps it, and the other's login is their whole address. Pure.
-import { isLogin, normalizeLogin } from "../../../../domain/people/login.ts";
-import type { User } from "../../../../domain/people/user.ts";
+import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import type { User } from "#domain/people/user.ts";
 import { type CheckedPerson, checkPerson, type FoundPerson } from "../source-person.ts";
 import type { KnownPerson } from "../sync-plan.ts";
 

@@ -1,9 +1,9 @@
 // Reads people from Microsoft Entra ID or Google Workspace page by page: everybody, or a sample for testing the
 // settings. Between two full runs it reads everybody again if anything has changed.
 
-import { minuteMs } from "../../../../domain/time-units.ts";
-import { CloudError } from "../../../../runtime/clouds/cloud-problem.ts";
-import { yieldToEventLoop } from "../../../../runtime/event-loop.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { CloudError } from "#runtime/clouds/cloud-problem.ts";
+import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { DirectorySample, ReadEnd, ReadPage } from "../ldap-reader.ts";
 import { type CheckedPerson, groupName, type PersonProblem } from "../source-person.ts";
 import type { SourceProblem } from "../source-problem.ts";

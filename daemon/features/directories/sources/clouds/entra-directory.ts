@@ -1,7 +1,7 @@
 // Reads the users and groups of Microsoft Entra ID through Microsoft Graph.
 import { createHash } from "node:crypto";
-import { CloudError } from "../../../../runtime/clouds/cloud-problem.ts";
-import type { CloudAnswer } from "../../../../runtime/clouds/cloud-request.ts";
+import { CloudError } from "#runtime/clouds/cloud-problem.ts";
+import type { CloudAnswer } from "#runtime/clouds/cloud-request.ts";
 import { splitDn } from "../ldap-names.ts";
 import {
   AccessDenied,

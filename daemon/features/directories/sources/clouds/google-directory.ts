@@ -1,7 +1,7 @@
 // Reads the users and groups of Google Workspace through the Directory API of the Admin SDK.
-import { CloudError } from "../../../../runtime/clouds/cloud-problem.ts";
-import type { CloudAnswer } from "../../../../runtime/clouds/cloud-request.ts";
-import { googleDirectoryScopes } from "../../../../words/cloud-permissions.ts";
+import { CloudError } from "#runtime/clouds/cloud-problem.ts";
+import type { CloudAnswer } from "#runtime/clouds/cloud-request.ts";
+import { googleDirectoryScopes } from "#words/problems/cloud-permissions.ts";
 import {
   AccessDenied,
   type ApiParts,

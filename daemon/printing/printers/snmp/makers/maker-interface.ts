@@ -1,8 +1,8 @@
 // Describes where a manufacturer's copiers expose their copy, scan and fax counters over SNMP, and how well
 // that has been verified.
-import type { CounterFeature, LargeSteps, ProfileProof } from "../../../../domain/printers/copier.ts";
+import type { CounterFeature, LargeSteps, ProfileProof } from "#domain/printers/copier.ts";
+import type { AnyCounter, CounterName } from "#domain/printers/counter-names.ts";
 import type { SnmpRows } from "../codec.ts";
-import type { AnyCounter, CounterName } from "../../../../domain/printers/counter-names.ts";
 
 /**
  * "copies" counts all copied sides, colour included. It is the fallback when the machine has no "copy"

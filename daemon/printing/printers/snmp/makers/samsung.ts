@@ -1,6 +1,6 @@
 // SNMP counters of Samsung copiers: scmHrDevCountTable has one row per job kind, paper size, side and colour.
 
-import type { SizeRow } from "../../../../domain/printers/size-rows.ts";
+import type { SizeRow } from "#domain/printers/size-rows.ts";
 import type { SnmpValue } from "../ber.ts";
 import type { SnmpRows } from "../codec.ts";
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";

@@ -1,7 +1,7 @@
 // Finds counters in tables whose rows differ by model.
 
-import type { SizedKind } from "../../../../domain/printers/counter-names.ts";
-import type { SizeRow } from "../../../../domain/printers/size-rows.ts";
+import type { SizedKind } from "#domain/printers/counter-names.ts";
+import type { SizeRow } from "#domain/printers/size-rows.ts";
 import type { SnmpValue } from "../ber.ts";
 import type { SnmpRows } from "../codec.ts";
 import type { CounterOids } from "./maker-interface.ts";

@@ -1,9 +1,9 @@
 // Tests a SCIM source in a cluster that is not upgraded yet, and the aliases that it gives.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keys } from "../../../../../daemon/state/keys.ts";
-import { runQuoinInProcess } from "../../../cli/quoin.ts";
-import { ask, startWithTwoAdministrators } from "../../../http/safeguards-fixture.ts";
+import { keys } from "#state/storage/keys.ts";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { ask, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 import { startScim } from "./scim-fixture.ts";
 
 test("setting up SCIM provisioning is refused with an explanation while the cluster has boxes too old for it", async () => {

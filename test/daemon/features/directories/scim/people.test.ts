@@ -1,10 +1,10 @@
 // Tests what pushes by SCIM do to people, and what the token may do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addRecentLeavers } from "../../../../../daemon/domain/people/user-source.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { requestApi } from "../../../http/api-fixture.ts";
-import { ask, must } from "../../../http/safeguards-fixture.ts";
+import { addRecentLeavers } from "#domain/people/user-source.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
 import { enterprise, source, startScim } from "./scim-fixture.ts";
 
 const setActive = (value: string) => ({ op: "Replace", path: "active", value });

@@ -1,7 +1,7 @@
 // Tests SCIM as clients speak it: the requests of Entra ID and Okta, filters, PATCH, paging and errors.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { entraSteps, oktaSteps } from "../../../../fakes/clouds/scim-clients.ts";
+import { entraSteps, oktaSteps } from "#test/fakes/clouds/scim-clients.ts";
 import { enterprise, startScim } from "./scim-fixture.ts";
 
 /** Objects may have more fields than expected. Lists have exactly the expected entries, in any order. */

@@ -1,10 +1,10 @@
 // A box with a SCIM source whose token the administrator `boss` made, and short ways to push to it.
 import assert from "node:assert/strict";
-import type { SourceName } from "../../../../../daemon/domain/ids.ts";
-import { ScimUpkeep } from "../../../../../daemon/features/directories/scim/scim-upkeep.ts";
-import type { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
-import { requestApi } from "../../../http/api-fixture.ts";
-import { must, startWithTwoAdministrators } from "../../../http/safeguards-fixture.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { ScimUpkeep } from "#features/directories/scim/scim-upkeep.ts";
+import type { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
 
 export const source = "cloud" as SourceName;
 export const enterprise = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";

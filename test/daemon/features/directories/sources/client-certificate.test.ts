@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
-import type { Core } from "../../../../../daemon/core.ts";
-import type { SourceName } from "../../../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import { checkUserSources } from "../../../../../daemon/features/diagnosis/findings/people.ts";
-import type { Answer } from "../../../../../daemon/state/queries.ts";
-import { createSelfSigned } from "../../../../fakes/clouds/self-signed.ts";
-import { answerQueries, partial } from "../../../../fakes/partial.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { Core } from "#core.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { checkUserSources } from "#features/diagnosis/findings/people.ts";
+import type { Answer } from "#state/queries.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { needs } from "#test/setup/tools.ts";
 
 test("an LDAP client certificate gives a notice 30 days before expiry, and an urgent one from 7 days", {
   skip: needs("openssl"),

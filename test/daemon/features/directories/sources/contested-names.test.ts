@@ -4,21 +4,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { BoxId, SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { withAliasesFor } from "../../../../../daemon/features/directories/sources/ldap-aliases.ts";
-import {
-  directoryOptions,
-  mappedAttributesOf,
-} from "../../../../../daemon/features/directories/sources/ldap-settings.ts";
-import {
-  checkPerson,
-  type FoundPerson,
-} from "../../../../../daemon/features/directories/sources/source-person.ts";
-import { syncPerson } from "../../../../../daemon/features/directories/sources/sync-writes.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import type { Command } from "../../../../../daemon/state/commands.ts";
-import { ann, openBooksFixture } from "../../../books/books-fixture.ts";
+import type { BoxId, SourceName, UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { withAliasesFor } from "#features/directories/sources/ldap-aliases.ts";
+import { directoryOptions, mappedAttributesOf } from "#features/directories/sources/ldap-settings.ts";
+import { checkPerson, type FoundPerson } from "#features/directories/sources/source-person.ts";
+import { syncPerson } from "#features/directories/sources/sync-writes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import type { Command } from "#state/commands.ts";
+import { ann, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const source = "school" as SourceName;
@@ -45,7 +39,7 @@ async function setUp(t: TestContext) {
   await must({ name: "begin-run", by, source, run: 1, box: "box" as BoxId, full: true });
   const deps = {
     ...{ accounting, clock: systemClock, pins: { add: () => undefined }, findBooking: () => undefined },
-    secrets: { cardIndex: index, codeIndex: index, seal: index, mac: index, unseal: index },
+    secrets: { cardIndex: index, codeIndex: index, encrypt: index, mac: index, decrypt: index },
     language: () => "en" as const,
   };
   /** Returns what the run would name. */

@@ -5,26 +5,17 @@ import {
   checkDirectoryPassword,
   connectToDirectory,
   findPerson,
-} from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
-import {
-  readDirectory,
-  tryDirectory,
-} from "../../../../../daemon/features/directories/sources/ldap-reader.ts";
-import {
-  type DirectoryOptions,
-  directoryOptions,
-} from "../../../../../daemon/features/directories/sources/ldap-settings.ts";
-import type {
-  CheckedPerson,
-  FoundPerson,
-} from "../../../../../daemon/features/directories/sources/source-person.ts";
+} from "#features/directories/sources/ldap-connection.ts";
+import { readDirectory, tryDirectory } from "#features/directories/sources/ldap-reader.ts";
+import { type DirectoryOptions, directoryOptions } from "#features/directories/sources/ldap-settings.ts";
+import type { CheckedPerson, FoundPerson } from "#features/directories/sources/source-person.ts";
 import {
   isSourceProblem,
   toSourceProblem,
   toUserBindProblem,
-} from "../../../../../daemon/features/directories/sources/source-problem.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { controller, type Domain, guidOf, newestChange } from "../../../../fakes/active-directory.ts";
+} from "#features/directories/sources/source-problem.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { controller, type Domain, guidOf, newestChange } from "#test/fakes/directories/active-directory.ts";
 import {
   baseOf,
   domainOf,
@@ -33,8 +24,8 @@ import {
   readerOf,
   type Slapd,
   startSlapd,
-} from "../../../../fakes/slapd.ts";
-import { needs } from "../../../../setup/tools.ts";
+} from "#test/fakes/directories/slapd.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const realm = "sciences";
 const many = Array.from({ length: 1_200 }, (_, n) => ({ uid: `student${n}` }));

@@ -2,23 +2,20 @@
 // reasons for a refused password; or not at all.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkDirectoryPassword } from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
-import { parseExpiry } from "../../../../../daemon/features/directories/sources/ldap-expiry.ts";
-import { tryDirectory } from "../../../../../daemon/features/directories/sources/ldap-reader.ts";
-import {
-  type DirectoryOptions,
-  directoryOptions,
-} from "../../../../../daemon/features/directories/sources/ldap-settings.ts";
-import { isSourceProblem } from "../../../../../daemon/features/directories/sources/source-problem.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { until } from "../../../../e2e/box-process.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
+import { checkDirectoryPassword } from "#features/directories/sources/ldap-connection.ts";
+import { parseExpiry } from "#features/directories/sources/ldap-expiry.ts";
+import { tryDirectory } from "#features/directories/sources/ldap-reader.ts";
+import { type DirectoryOptions, directoryOptions } from "#features/directories/sources/ldap-settings.ts";
+import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { until } from "#test/e2e/support/box-process.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 import {
   type LdapScript,
   type ScriptedEntry,
   type ScriptedLdap,
   startScriptedLdap,
-} from "../../../../fakes/scripted-ldap.ts";
+} from "#test/fakes/directories/scripted-ldap.ts";
 import { readWhole, type WholeRead } from "./read-whole.ts";
 
 const base = "dc=school";

@@ -4,18 +4,18 @@ import { mkdtemp, readFile, rm, symlink, utimes, writeFile } from "node:fs/promi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { ErasedPeople, hashUserIdentifiers } from "../../../../../daemon/books/index.ts";
-import type { LedgerReader } from "../../../../../daemon/books/index.ts";
-import type { Actor } from "../../../../../daemon/domain/access/actor.ts";
-import type { BoxId, SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../../daemon/domain/people/user.ts";
-import { ImportedPins } from "../../../../../daemon/features/lists/imported-pins.ts";
-import { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
-import { Privacy } from "../../../../../daemon/features/privacy/privacy.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { openBooksFixture } from "../../../books/books-fixture.ts";
+import type { LedgerReader } from "#books/index.ts";
+import { ErasedPeople, hashUserIdentifiers } from "#books/index.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import type { BoxId, SourceName, UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
+import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { ImportedPins } from "#features/lists/imported-pins.ts";
+import { Privacy } from "#features/privacy/privacy.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
 
 const owner: Actor = { kind: "operator", name: "cli" };
 const key: Actor = { kind: "operator", name: "key:intranet" };
@@ -32,8 +32,8 @@ async function setUp(t: TestContext) {
     cardIndex: same,
     codeIndex: same,
     mac: same,
-    seal: same,
-    unseal: same,
+    encrypt: same,
+    decrypt: same,
     hashSecret: () => hashing.promise,
   };
   const parts = { accounting, secrets, clock, log, box: "box" as BoxId };

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeWorkbook from "write-excel-file/node";
-import { ErasedPeople, hashUserIdentifiers } from "../../../../../daemon/books/index.ts";
-import type { SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { requestApi, startTestApi } from "../../../http/api-fixture.ts";
+import { ErasedPeople, hashUserIdentifiers } from "#books/index.ts";
+import type { SourceName, UserId } from "#domain/ids.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const source = "pupils" as SourceName;
 const by = { kind: "operator", name: "cli" } as const;

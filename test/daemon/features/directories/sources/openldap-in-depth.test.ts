@@ -1,24 +1,21 @@
 // Tests against a real OpenLDAP server: every way of recording a group, its password policy, and client certificates.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkDirectoryPassword } from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
-import {
-  type DirectoryOptions,
-  directoryOptions,
-} from "../../../../../daemon/features/directories/sources/ldap-settings.ts";
-import type { SourceName } from "../../../../../daemon/domain/ids.ts";
-import { deriveUserId } from "../../../../../daemon/features/directories/sources/person-id.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { createSelfSigned } from "../../../../fakes/clouds/self-signed.ts";
+import type { SourceName } from "#domain/ids.ts";
+import { checkDirectoryPassword } from "#features/directories/sources/ldap-connection.ts";
+import { type DirectoryOptions, directoryOptions } from "#features/directories/sources/ldap-settings.ts";
+import { deriveUserId } from "#features/directories/sources/person-id.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
 import {
   baseOf,
+  readerPassword as password,
   type Realm,
   readerOf,
-  readerPassword as password,
   type Slapd,
   startSlapd,
-} from "../../../../fakes/slapd.ts";
-import { needs } from "../../../../setup/tools.ts";
+} from "#test/fakes/directories/slapd.ts";
+import { needs } from "#test/setup/tools.ts";
 import { readWhole } from "./read-whole.ts";
 
 const skip = needs("slapd", "openssl");

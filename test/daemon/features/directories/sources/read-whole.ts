@@ -1,12 +1,6 @@
 // Reads an LDAP directory to its end, for tests.
-import {
-  type ReadEnd,
-  readDirectory,
-} from "../../../../../daemon/features/directories/sources/ldap-reader.ts";
-import type {
-  FoundPerson,
-  PersonProblem,
-} from "../../../../../daemon/features/directories/sources/source-person.ts";
+import { type ReadEnd, readDirectory } from "#features/directories/sources/ldap-reader.ts";
+import type { FoundPerson, PersonProblem } from "#features/directories/sources/source-person.ts";
 
 export interface WholeRead {
   readonly end: ReadEnd;

@@ -5,22 +5,22 @@ import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { defined } from "../../../../../daemon/domain/defined.ts";
-import type { BoxId, CommandId, SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { SourceRun } from "../../../../../daemon/domain/people/user-source.ts";
-import { isSourceProblem } from "../../../../../daemon/features/directories/sources/source-problem.ts";
-import { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { baseOf, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { openBooksFixture } from "../../../books/books-fixture.ts";
-import { fakeBookedCredit } from "../../../../fakes/booked-credit.ts";
-import { createPicker } from "../../../state/picker.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, CommandId, SourceName, UserId } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
+import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { createPicker } from "#test/daemon/state/picker.ts";
+import { fakeBookedCredit } from "#test/fakes/booked-credit.ts";
+import { baseOf, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const school = "school" as SourceName;
@@ -28,9 +28,9 @@ const index = (number: string): string => `1.${number}`;
 const secrets = {
   cardIndex: index,
   codeIndex: index,
-  seal: index,
+  encrypt: index,
   mac: index,
-  unseal: (text: string) => text,
+  decrypt: (text: string) => text,
 };
 
 async function setUp(t: TestContext) {

@@ -2,9 +2,9 @@
 // interval in between.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, SourceName } from "../../../../../daemon/domain/ids.ts";
-import type { SourceRun } from "../../../../../daemon/domain/people/user-source.ts";
-import { dueRun } from "../../../../../daemon/features/directories/sources/sync-schedule.ts";
+import type { BoxId, SourceName } from "#domain/ids.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { dueRun } from "#features/directories/sources/sync-schedule.ts";
 
 const hour = 60 * 60_000;
 const run = (startedAt: number, more: Partial<SourceRun> = {}): SourceRun => ({

@@ -6,19 +6,19 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { BoxId, CommandId, SourceName } from "../../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { SourceRun } from "../../../../../daemon/domain/people/user-source.ts";
-import { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";
-import { isSweep } from "../../../../runner/sweeps.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { openBooksFixture } from "../../../books/books-fixture.ts";
+import type { BoxId, CommandId, SourceName } from "#domain/ids.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "#test/fakes/directories/slapd.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const realms = Array.from({ length: 12 }, (_, n) => `realm${n}`);
@@ -53,7 +53,7 @@ test("if one of twelve synced LDAP directories suddenly returns no users or only
     language: () => "en" as const,
     pins: { add: () => undefined },
     findBooking: () => undefined,
-    secrets: { cardIndex: index, codeIndex: index, seal: index, mac: index, unseal: (text) => text },
+    secrets: { cardIndex: index, codeIndex: index, encrypt: index, mac: index, decrypt: (text) => text },
   });
   t.after(async () => {
     await close();

@@ -1,7 +1,7 @@
 // Tests who is offered a job without an owner, and what "not mine" does.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dayMs, minuteMs } from "../../../../../daemon/domain/time-units.ts";
+import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { by, pc, Site } from "./site.ts";
 
 test("an open page is offered a job without a name, and gets it only by a press", async () => {

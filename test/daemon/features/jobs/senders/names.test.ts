@@ -1,10 +1,10 @@
 // Tests which user names lead to a person, and the one guess that a place can leave on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../../daemon/domain/jobs/job.ts";
-import { hourMs, minuteMs } from "../../../../../daemon/domain/time-units.ts";
-import { titleForClients } from "../../../../../daemon/ipp/server/caller-job-access.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { hourMs, minuteMs } from "#domain/time-units.ts";
+import { titleForClients } from "#ipp/server/caller-job-access.ts";
 import { by, pc, Site } from "./site.ts";
 
 const away = "10.9.0.1";

@@ -1,17 +1,17 @@
 // A box in memory at which people sign in, print and claim from addresses of the test's choice.
 import assert from "node:assert/strict";
-import type { NamedNetwork } from "../../../../../daemon/domain/access/place-networks.ts";
-import type { UserId } from "../../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../../daemon/domain/jobs/job.ts";
-import type { Queue } from "../../../../../daemon/domain/printers/printing.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { claimJob, listUnclaimedJobs } from "../../../../../daemon/features/jobs/senders/claims.ts";
-import { SignedInPeople } from "../../../../../daemon/features/sign-in/signed-in-addresses.ts";
-import { type Caller, mayCallerAccessJob } from "../../../../../daemon/ipp/server/caller-job-access.ts";
-import { identifySender } from "../../../../../daemon/printing/jobs/job-sender.ts";
-import { fakeBox } from "../../../../fakes/api-box.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
-import { MemoryService } from "../../../ipp/memory-service.ts";
+import type { NamedNetwork } from "#domain/access/place-networks.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import type { Queue } from "#domain/printers/printing.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { claimJob, listUnclaimedJobs } from "#features/jobs/senders/claims.ts";
+import { SignedInPeople } from "#features/sign-in/signed-in-addresses.ts";
+import { type Caller, mayCallerAccessJob } from "#ipp/server/caller-job-access.ts";
+import { identifySender } from "#printing/jobs/job-sender.ts";
+import { MemoryService } from "#test/daemon/ipp/memory-service.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 export const pc = "10.0.0.9";
 export const by = { kind: "operator", name: "cli" } as const;

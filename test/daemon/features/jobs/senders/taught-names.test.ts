@@ -1,9 +1,9 @@
 // Tests what a claim teaches, and when a taught name ends.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import { keys } from "../../../../../daemon/state/keys.ts";
+import type { UserId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
 import { by, pc, Site } from "./site.ts";
 
 const named = "DESKTOP-4F7\\ame";

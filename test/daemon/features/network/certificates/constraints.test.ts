@@ -1,6 +1,6 @@
 // Tests the name constraints of the box's authority with OpenSSL and GnuTLS: what a stolen key cannot sign,
 // and that devices go on with whichever certificate of the authority they hold.
-import { serveWith } from "../../../../fakes/tls.ts";
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -11,31 +11,25 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { connect, createServer } from "node:tls";
 import { promisify } from "node:util";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import {
-  loadBackupAuthority,
-  readAuthorityFingerprint,
-} from "../../../../../daemon/features/backup/authority.ts";
-import {
-  issueCertificate,
-  makeAuthority,
-  readAuthority,
-} from "../../../../../daemon/features/network/certificates/authority.ts";
-import type { CertificateBundle } from "../../../../../daemon/features/network/certificates/bundle.ts";
-import { CertificateFiles } from "../../../../../daemon/features/network/certificates/certificate-files.ts";
-import { Certificates } from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { loadBackupAuthority, readAuthorityFingerprint } from "#features/backup/authority.ts";
+import { issueCertificate, makeAuthority, readAuthority } from "#features/network/certificates/authority.ts";
+import type { CertificateBundle } from "#features/network/certificates/bundle.ts";
+import { CertificateFiles } from "#features/network/certificates/certificate-files.ts";
+import { Certificates } from "#features/network/certificates/certificate-selection.ts";
 import {
   localDomains,
   permitsHost,
   privateNetworks,
   readNameConstraints,
-} from "../../../../../daemon/features/network/certificates/name-constraints.ts";
-import { describeUncoveredHosts } from "../../../../../daemon/features/network/uncovered-hosts.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { needs } from "../../../../setup/tools.ts";
+} from "#features/network/certificates/name-constraints.ts";
+import { describeUncoveredHosts } from "#features/network/uncovered-hosts.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { serveWith } from "#test/fakes/tls.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const run = promisify(execFile);
 const identity = {

@@ -4,13 +4,13 @@ import type { X509Certificate } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { dayMs } from "#domain/time-units.ts";
 import type {
   CertificateChange,
   Certificates,
-} from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
-import { handOver } from "../../../settings/site-fixture.ts";
+} from "#features/network/certificates/certificate-selection.ts";
+import { handOver } from "#test/daemon/settings/site-fixture.ts";
 import { host, readShown, SiteBoxes } from "./site-boxes.ts";
 
 const address = "10.0.0.7";

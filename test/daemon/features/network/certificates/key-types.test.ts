@@ -1,5 +1,5 @@
 // Tests with `openssl s_client` that each client gets a certificate with a key that it can use.
-import { needs } from "../../../../setup/tools.ts";
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -9,8 +9,9 @@ import { Duplex } from "node:stream";
 import { test } from "node:test";
 import { connect } from "node:tls";
 import { promisify } from "node:util";
-import { parseClientHello } from "../../../../../daemon/runtime/client-hello.ts";
-import { MemoryService, startIppServer } from "../../../ipp/ipp-client.ts";
+import { parseClientHello } from "#runtime/network/client-hello.ts";
+import { MemoryService, startIppServer } from "#test/daemon/ipp/ipp-client.ts";
+import { needs } from "#test/setup/tools.ts";
 import { host, SiteBoxes } from "./site-boxes.ts";
 
 const named = `-servername ${host}`;

@@ -1,7 +1,6 @@
 // Tests the box's own CA and certificates with curl and openssl: they cover every name, and are renewed while
 // the listener runs.
-import { serveWith } from "../../../../fakes/tls.ts";
-import { readShown } from "./site-boxes.ts";
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -12,19 +11,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { localNameOfBox } from "../../../../../daemon/boxes/addresses.ts";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import { isCertificateFile } from "../../../../../daemon/features/network/certificates/certificate-files.ts";
+import { localNameOfBox } from "#boxes/finding/addresses.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isCertificateFile } from "#features/network/certificates/certificate-files.ts";
 import {
   Certificates,
   type CertificatesParts,
-} from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { ManualClock, readDateOfPeers } from "../../../../fakes/clock.ts";
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { needs } from "../../../../setup/tools.ts";
+} from "#features/network/certificates/certificate-selection.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock, readDateOfPeers } from "#test/fakes/clock.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { serveWith } from "#test/fakes/tls.ts";
+import { needs } from "#test/setup/tools.ts";
 import { createSchoolCa } from "./openssl.ts";
+import { readShown } from "./site-boxes.ts";
 
 const skip = needs("openssl", "curl");
 const run = promisify(execFile);

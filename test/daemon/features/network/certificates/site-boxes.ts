@@ -1,31 +1,22 @@
 // The certificate services of several boxes around one state in memory.
-import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { readDateOfPeers } from "../../../../fakes/clock.ts";
-import { discardingLog } from "../../../printing/spool-fixture.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
+
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { refuse } from "../../../../../daemon/domain/refusal.ts";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import {
-  issueCertificate,
-  makeAuthority,
-} from "../../../../../daemon/features/network/certificates/authority.ts";
-import { Certificates } from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
-import {
-  keepCertificate,
-  keepCupsPins,
-} from "../../../../../daemon/features/network/certificates/kept-certificate.ts";
-import {
-  type SharingCore,
-  SiteCertificate,
-} from "../../../../../daemon/features/network/certificates/site-certificate.ts";
-import type { KeyType } from "../../../../../daemon/runtime/client-hello.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { Site, secrets } from "../../../settings/site-fixture.ts";
+import { refuse } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { issueCertificate, makeAuthority } from "#features/network/certificates/authority.ts";
+import { Certificates } from "#features/network/certificates/certificate-selection.ts";
+import { keepCertificate, keepCupsPins } from "#features/network/certificates/kept-certificate.ts";
+import { type SharingCore, SiteCertificate } from "#features/network/certificates/site-certificate.ts";
+import type { KeyType } from "#runtime/network/client-hello.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { discardingLog } from "#test/daemon/printing/spool-fixture.ts";
+import { Site, secrets } from "#test/daemon/settings/site-fixture.ts";
+import { ManualClock, readDateOfPeers } from "#test/fakes/clock.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
 
 export const host = "print.school.example";
 

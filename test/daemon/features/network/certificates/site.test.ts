@@ -1,6 +1,5 @@
 // Tests that an uploaded or ACME certificate serves all boxes of a site, and when a box keeps its own.
-import { startPebble } from "../../../../fakes/pebble.ts";
-import { needs } from "../../../../setup/tools.ts";
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
@@ -8,13 +7,15 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import { parseCertificateBundle } from "../../../../../daemon/features/network/certificates/bundle.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { parseCertificateBundle } from "#features/network/certificates/bundle.ts";
 import {
   type CertificateChoice,
   CertificateFiles,
-} from "../../../../../daemon/features/network/certificates/certificate-files.ts";
-import { until } from "../../../../e2e/boxes.ts";
+} from "#features/network/certificates/certificate-files.ts";
+import { until } from "#test/e2e/support/boxes.ts";
+import { startPebble } from "#test/fakes/pebble.ts";
+import { needs } from "#test/setup/tools.ts";
 import { host, readShown, SiteBoxes } from "./site-boxes.ts";
 
 test("an uploaded certificate reaches boxes that join later, and its removal reaches all", async () => {

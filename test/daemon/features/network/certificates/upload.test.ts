@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
-import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
-import type { CertificateBundle } from "../../../../../daemon/features/network/certificates/bundle.ts";
-import { readCertificateFiles } from "../../../../../daemon/features/network/certificates/upload.ts";
-import { refusalSentence } from "../../../../../daemon/words/refusal-sentence.ts";
-import { readDateOfPeers } from "../../../../fakes/clock.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import type { CertificateBundle } from "#features/network/certificates/bundle.ts";
+import { readCertificateFiles } from "#features/network/certificates/upload.ts";
+import { readDateOfPeers } from "#test/fakes/clock.ts";
+import { needs } from "#test/setup/tools.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { createSchoolCa, rsaKeyArgs, type SchoolCa } from "./openssl.ts";
 
 const skip = needs("openssl");

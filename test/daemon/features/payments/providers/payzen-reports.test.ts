@@ -1,12 +1,9 @@
 // Tests how PayZen's transactions and notifications become payment reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JsonObject } from "../../../../../daemon/features/payments/json.ts";
-import { UnreadableResponse } from "../../../../../daemon/features/payments/provider-interface.ts";
-import {
-  readNotifiedPayment,
-  readTransactions,
-} from "../../../../../daemon/features/payments/providers/payzen-reports.ts";
+import type { JsonObject } from "#features/payments/json.ts";
+import { UnreadableResponse } from "#features/payments/provider-interface.ts";
+import { readNotifiedPayment, readTransactions } from "#features/payments/providers/payzen-reports.ts";
 
 const orderDetails = { orderId: "QN1", mode: "PRODUCTION", orderTotalAmount: 10, orderCurrency: "EUR" };
 const common = { payment: "QN1", mode: "live", currency: "EUR" };

@@ -6,7 +6,7 @@ import {
   readSession,
   reversedAmountOf,
   stripeMinAmount,
-} from "../../../../../daemon/features/payments/providers/stripe-reports.ts";
+} from "#features/payments/providers/stripe-reports.ts";
 
 const report = readCharge({ amount: 100, currency: "eur", livemode: true }, "QN1");
 

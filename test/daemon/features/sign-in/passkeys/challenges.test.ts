@@ -1,12 +1,12 @@
 // Tests what a passkey's challenge is good for, and for how long.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nobody } from "../../../../../daemon/domain/ids.ts";
-import { minuteMs } from "../../../../../daemon/domain/time-units.ts";
-import { type Ceremony, Challenges } from "../../../../../daemon/features/sign-in/passkeys/challenges.ts";
-import type { Random } from "../../../../../daemon/runtime/random.ts";
-import { partial } from "../../../../fakes/partial.ts";
-import { amelie } from "../../../state/school.ts";
+import { nobody } from "#domain/ids.ts";
+import { minuteMs } from "#domain/time-units.ts";
+import { type Ceremony, Challenges } from "#features/sign-in/passkeys/challenges.ts";
+import type { Random } from "#runtime/random.ts";
+import { amelie } from "#test/daemon/state/school.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const ceremony: Ceremony = { purpose: "proof", origin: "https://box.test", browser: "first" };
 const createChallenges = (run: number, now: () => number): Challenges =>

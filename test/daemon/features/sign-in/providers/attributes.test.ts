@@ -1,9 +1,9 @@
 // Tests how a sign-in service's attributes become groups and a department.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { IdentityProvider } from "../../../../../daemon/domain/access/identity-provider.ts";
-import { readMemberships } from "../../../../../daemon/features/sign-in/providers/attributes.ts";
-import { partial } from "../../../../fakes/partial.ts";
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import { readMemberships } from "#features/sign-in/providers/attributes.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const provider = partial<IdentityProvider>({
   groupsAttribute: "groups",

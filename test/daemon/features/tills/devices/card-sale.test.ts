@@ -2,18 +2,18 @@
 // comes out.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounting } from "../../../../../daemon/accounting.ts";
-import type { BoxId, CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../../daemon/domain/people/user.ts";
-import { Visits } from "../../../../../daemon/features/people/visits.ts";
-import { CardSales, cardReadTimeoutMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
-import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { fakeBox } from "../../../../fakes/api-box.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
-import { partial } from "../../../../fakes/partial.ts";
+import type { Accounting } from "#accounting.ts";
+import type { BoxId, CommandId, UserId } from "#domain/ids.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import type { User } from "#domain/people/user.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { Visits } from "#features/people/visits.ts";
+import { CardSales, cardReadTimeoutMs } from "#features/tills/devices/card-sale.ts";
+import type { CashRecord } from "#features/tills/devices/device-state-file.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 const paid = money(20_000);
 const price = money(15_000);

@@ -3,14 +3,11 @@
 // the bank card must equal the amount credited to the user or spent on printing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import {
-  type CardPayment,
-  CardTerminal,
-} from "../../../../../daemon/features/tills/devices/card-terminal.ts";
-import { mdbCardTerminal } from "../../../../../devices/payments/mdb/card-terminal.ts";
-import { CardOnReader, type ReaderProfile, readers } from "../../../../fakes/mdb-adapter.ts";
+import { mdbCardTerminal } from "#devices/payments/mdb/card-terminal.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { type CardPayment, CardTerminal } from "#features/tills/devices/card-terminal.ts";
+import { CardOnReader, type ReaderProfile, readers } from "#test/fakes/devices/mdb-adapter.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
 class CardTerminalFixture extends PaymentTerminal {

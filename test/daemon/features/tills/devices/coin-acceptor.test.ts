@@ -2,9 +2,9 @@
 // came out, and coins inserted later must still be accepted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import { CashPoint } from "../../../../../daemon/features/tills/devices/coin-acceptor.ts";
-import type { Hopper } from "../../../../../devices/index.ts";
+import type { Hopper } from "#devices/index.ts";
+import { money } from "#domain/money/money.ts";
+import { CashPoint } from "#features/tills/devices/coin-acceptor.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
 test("a coin hopper that fails during a payout is disabled, and unpaid change is credited when it is back", async () => {

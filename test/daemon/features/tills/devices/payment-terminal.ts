@@ -1,17 +1,17 @@
 // Fixture: a terminal with a payment device, on a manual clock. The box's disk, its stored state and the
 // payment adapter survive simulated restarts of the box.
 
-import type { Accounting } from "../../../../../daemon/accounting.ts";
-import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
-import type { CashlessParts } from "../../../../../daemon/features/tills/devices/interrupted.ts";
-import type { Closable, Driver, Timers } from "../../../../../devices/driver-interface.ts";
-import type { DeviceFault } from "../../../../../devices/faults.ts";
-import { fakeBox } from "../../../../fakes/api-box.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
-import type { MdbAdapter } from "../../../../fakes/mdb-adapter.ts";
-import { partial } from "../../../../fakes/partial.ts";
+import type { Accounting } from "#accounting.ts";
+import type { Closable, Driver, Timers } from "#devices/driver-interface.ts";
+import type { DeviceFault } from "#devices/faults.ts";
+import type { CommandId, TillName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import type { CashRecord } from "#features/tills/devices/device-state-file.ts";
+import type { CashlessParts } from "#features/tills/devices/interrupted.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import type { MdbAdapter } from "#test/fakes/devices/mdb-adapter.ts";
+import { partial } from "#test/fakes/partial.ts";
 
 export const user = "u-amelie" as UserId;
 const by = { kind: "operator", name: "cli" } as const;

@@ -2,9 +2,9 @@
 // each outcome of a sale, and killing the box at each step of a sale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { VendingPoint } from "../../../../../daemon/features/tills/devices/vending.ts";
-import { mdbVending } from "../../../../../devices/payments/mdb/vending.ts";
-import { VendingMachine } from "../../../../fakes/mdb-adapter.ts";
+import { mdbVending } from "#devices/payments/mdb/vending.ts";
+import { VendingPoint } from "#features/tills/devices/vending.ts";
+import { VendingMachine } from "#test/fakes/devices/mdb-adapter.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
 class VendingFixture extends PaymentTerminal {

@@ -6,11 +6,11 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { DocumentFormat } from "../../../../../daemon/domain/jobs/document.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { blocks, grayBlocks, type Pixels, readBlocks } from "../../../../fixtures/blocks.ts";
-import { toolPath } from "../../../../setup/tools.ts";
+import type { DocumentFormat } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { blocks, grayBlocks, type Pixels, readBlocks } from "#test/fixtures/blocks.ts";
+import { toolPath } from "#test/setup/tools.ts";
 
 export const run = promisify(execFile);
 

@@ -4,18 +4,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
 import {
   type Conversion,
   type ConversionOptions,
   type ConvertedDocument,
   createConversion,
-} from "../../../../../daemon/printing/documents/convert/conversion.ts";
-import { pwgOffsets } from "../../../../../daemon/printing/documents/inspect/pwg.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import type { Pixels } from "../../../../fixtures/blocks.ts";
-import { fixture } from "../../../../fixtures/make.ts";
+} from "#printing/documents/convert/conversion.ts";
+import { pwgOffsets } from "#printing/documents/inspect/raster/pwg.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import type { Pixels } from "#test/fixtures/blocks.ts";
+import { fixture } from "#test/fixtures/make.ts";
 
 export async function createTestConversion(
   t: TestContext,

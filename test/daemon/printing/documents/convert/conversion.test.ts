@@ -7,13 +7,13 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { degrees, grayscale, PDFDocument } from "@cantoo/pdf-lib";
-import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
-import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/jobs/document.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 import {
   convertFixture,

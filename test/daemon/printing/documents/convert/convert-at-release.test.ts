@@ -5,20 +5,17 @@ import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { after, test } from "node:test";
-import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
-import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import {
-  deliverAsPdf,
-  keepLargePdfsOnDisk,
-} from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import type { Deliver } from "../../../../../daemon/printing/jobs/release.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { deliverAsPdf, keepLargePdfsOnDisk } from "#printing/documents/convert/convert-at-release.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import type { Deliver } from "#printing/jobs/release.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
+import { needs } from "#test/setup/tools.ts";
 import { inspectFixture, quietLog } from "../inspect/inspection-fixture.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 

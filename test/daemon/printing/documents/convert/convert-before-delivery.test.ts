@@ -3,36 +3,32 @@
 import assert from "node:assert/strict";
 import { createReadStream, statSync } from "node:fs";
 import { test } from "node:test";
-import type { ConversionEngine } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
-import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
-import type {
-  CommandId,
-  JobId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  UserId,
-} from "../../../../../daemon/domain/ids.ts";
-import { money } from "../../../../../daemon/domain/money/money.ts";
-import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { Conversion } from "../../../../../daemon/printing/documents/convert/conversion.ts";
-import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { Releases } from "../../../../../daemon/printing/jobs/release.ts";
-import type { PrintOrder } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import type { Spool } from "../../../../../daemon/printing/spool/spool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { Fault } from "../../../../../daemon/runtime/faults.ts";
-import { reasonSentence } from "../../../../../daemon/words/reasons.ts";
-import { fakeBox } from "../../../../fakes/api-box.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
-import { answerQueries, partial } from "../../../../fakes/partial.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { box } from "../../../state/world.ts";
-import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
-import { discardingLog } from "../../spool-fixture.ts";
+import type { CommandId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
+import { packFacts, plainTicket } from "#domain/jobs/document.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { Conversion } from "#printing/documents/convert/conversion.ts";
+import { withConversion } from "#printing/documents/convert/convert-before-delivery.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { Releases } from "#printing/jobs/release.ts";
+import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
+import type { Spool } from "#printing/spool/spool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Fault } from "#runtime/faults.ts";
+import {
+  buildPrintOrder,
+  createRecordingWatcher,
+} from "#test/daemon/printing/printers/drivers/driver-fixture.ts";
+import { discardingLog } from "#test/daemon/printing/spool-fixture.ts";
+import { box } from "#test/daemon/state/world.ts";
+import { fakeBox } from "#test/fakes/api/api-box.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { needs } from "#test/setup/tools.ts";
+import { reasonSentence } from "#words/reasons.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import type { JobId, PrinterName } from "../../../../../daemon/domain/ids.ts";
-import { planPrint } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { planPrint } from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   mergeDocumentSettings,
@@ -14,18 +14,21 @@ import {
   passThroughFormats,
   plainTicket,
   type Ticket,
-} from "../../../../../daemon/domain/jobs/document.ts";
-import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
-import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-settings.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { answerQueries, partial } from "../../../../fakes/partial.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
+} from "#domain/jobs/document.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { withConversion } from "#printing/documents/convert/convert-before-delivery.ts";
+import { readCommentSettings } from "#printing/documents/driver-files/postscript-settings.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { createPclDecoder } from "#printing/documents/inspect/pcl/pcl.ts";
+import { systemClock } from "#runtime/clock.ts";
+import {
+  buildPrintOrder,
+  createRecordingWatcher,
+} from "#test/daemon/printing/printers/drivers/driver-fixture.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 

@@ -2,10 +2,11 @@
 // document format, converted to the printer's format, and read back.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { TargetFormat } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
-import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/jobs/document.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import type { TargetFormat } from "#domain/jobs/conversion-plan.ts";
+import type { DocumentFormat, officeFormats } from "#domain/jobs/document.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { renderPcl5, renderPclXl } from "#test/daemon/printing/convert/pcl-renderer.ts";
 import {
   blockAt,
   blocks,
@@ -15,16 +16,15 @@ import {
   type Pixels,
   readBlocks,
   uprightPlace,
-} from "../../../../fixtures/blocks.ts";
-import { jpegOf, picture } from "../../../../fixtures/images.ts";
-import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
-import { pngFile } from "../../../../fixtures/png-bytes.ts";
-import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
-import { heicBlocks } from "../../../../fixtures/recorded-heic.ts";
-import { inkBlocks, plainInkBlocks } from "../../../../fixtures/recorded-jpegs.ts";
-import { tiffKinds } from "../../../../fixtures/tiff-kinds.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { renderPcl5, renderPclXl } from "../../convert/pcl-renderer.ts";
+} from "#test/fixtures/blocks.ts";
+import { jpegOf, picture } from "#test/fixtures/images.ts";
+import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
+import { pngFile } from "#test/fixtures/png-bytes.ts";
+import { pwgFile, type RasterPageToWrite, urfFile } from "#test/fixtures/raster-bytes.ts";
+import { heicBlocks } from "#test/fixtures/recorded-heic.ts";
+import { inkBlocks, plainInkBlocks } from "#test/fixtures/recorded-jpegs.ts";
+import { tiffKinds } from "#test/fixtures/tiff-kinds.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 import { asSingleChunk, assertBlocks, type ExpectedPrint, renderPages } from "./assert-blocks.ts";
 import {

@@ -1,7 +1,7 @@
 // Tests where pages land when several share one side of a sheet.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { computePagePlacements } from "../../../../../daemon/printing/documents/convert/n-up.ts";
+import { computePagePlacements } from "#printing/documents/convert/n-up.ts";
 
 const [width, height] = [600, 840];
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { needs } from "../../../../setup/tools.ts";
+import { needs } from "#test/setup/tools.ts";
 import { createTestConversion, plainConversion, readConverted } from "./conversion-fixture.ts";
 
 const runGhostscript = (device: string, input: string | Buffer): Buffer =>

@@ -1,10 +1,7 @@
 // Tests how a photo is turned by its Exif orientation.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  buildPlacementMatrix,
-  isOnItsSide,
-} from "../../../../../daemon/printing/documents/convert/orientation.ts";
+import { buildPlacementMatrix, isOnItsSide } from "#printing/documents/convert/orientation.ts";
 
 test("a picture's first row runs between the corners that its orientation names", () => {
   const [topLeft, topRight, bottomLeft, bottomRight] = [

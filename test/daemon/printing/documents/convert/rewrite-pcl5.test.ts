@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { type PclOrder, rewritePcl5 } from "../../../../../daemon/printing/documents/convert/rewrite-pcl5.ts";
+import { type PclOrder, rewritePcl5 } from "#printing/documents/convert/rewrite-pcl5.ts";
 
 async function applyOrder(document: string, order: PclOrder, pieceBytes = 1_000): Promise<string> {
   const pieces: Buffer[] = [];

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { grayscale, PDFDocument } from "@cantoo/pdf-lib";
-import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
-import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
-import { createPwgDecoder } from "../../../../../daemon/printing/documents/inspect/pwg.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { ConversionSpec } from "#domain/jobs/conversion-plan.ts";
+import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
+import { createPwgDecoder } from "#printing/documents/inspect/raster/pwg.ts";
+import { needs } from "#test/setup/tools.ts";
 import {
   createTestConversion,
   decodeRasterPage,

@@ -1,14 +1,14 @@
 // Tests calibrating a printer that accepts only Apple raster.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
-import { withPdfSupport } from "../../../../../daemon/printing/documents/convert/test-page-conversion.ts";
-import { sniffFormat } from "../../../../../daemon/printing/documents/format-detection.ts";
-import { calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
-import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { ReservationId } from "#domain/ids.ts";
+import { withPdfSupport } from "#printing/documents/convert/test-page-conversion.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
+import { calibrate } from "#printing/printers/calibration.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { needs } from "#test/setup/tools.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 
 test("a printer without PDF support is calibrated with a test document converted to its raster format", {

@@ -5,43 +5,34 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, type TestContext, test } from "node:test";
-import { producibleFormats, type TargetFormat } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
-import {
-  asBooklet,
-  type PackedFacts,
-  packFacts,
-  plainTicket,
-  type Ticket,
-} from "../../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName, UserId } from "../../../../../daemon/domain/ids.ts";
-import type { Reservation } from "../../../../../daemon/domain/jobs/reservation.ts";
-import {
-  type Capabilities,
-  defaultCapabilities,
-} from "../../../../../daemon/domain/printers/printer-capabilities.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { type Watermark, watermarkNumberOf } from "../../../../../daemon/domain/jobs/watermark.ts";
-import { group, integer } from "../../../../../daemon/ipp-protocol/build.ts";
-import { type Message, tags } from "../../../../../daemon/ipp-protocol/message.ts";
-import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
-import { withWatermarks } from "../../../../../daemon/printing/documents/convert/watermark-delivery.ts";
-import { writePdf } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
-import { sniffFormat } from "../../../../../daemon/printing/documents/format-detection.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { readAnnouncedCapabilities } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { answerQueries, partial } from "../../../../fakes/partial.ts";
-import type { Pixels } from "../../../../fixtures/blocks.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { urfFile } from "../../../../fixtures/raster-bytes.ts";
-import { isSweep } from "../../../../runner/sweeps.ts";
-import { needs, toolPath } from "../../../../setup/tools.ts";
-import { renderPcl5, renderPclXl } from "../../convert/pcl-renderer.ts";
-import { buildPrintOrder } from "../../printers/drivers/driver-fixture.ts";
+import type { JobId, PrinterName, UserId } from "#domain/ids.ts";
+import type { Reservation } from "#domain/jobs/charges/reservation.ts";
+import { producibleFormats, type TargetFormat } from "#domain/jobs/conversion-plan.ts";
+import { asBooklet, type PackedFacts, packFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { type Watermark, watermarkNumberOf } from "#domain/jobs/watermark.ts";
+import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { group, integer } from "#ipp-protocol/build.ts";
+import { type Message, tags } from "#ipp-protocol/message.ts";
+import { deliverAsPdf } from "#printing/documents/convert/convert-at-release.ts";
+import { withWatermarks } from "#printing/documents/convert/watermarks/watermark-delivery.ts";
+import { writePdf } from "#printing/documents/convert/write-pdf.ts";
+import { sniffFormat } from "#printing/documents/format-detection.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { readAnnouncedCapabilities } from "#printing/printers/drivers/ipp/ipp-messages.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { renderPcl5, renderPclXl } from "#test/daemon/printing/convert/pcl-renderer.ts";
+import { buildPrintOrder } from "#test/daemon/printing/printers/drivers/driver-fixture.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
+import type { Pixels } from "#test/fixtures/blocks.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { urfFile } from "#test/fixtures/raster-bytes.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { screenshotFolder } from "#test/setup/pictures.ts";
+import { needs, toolPath } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 import { asSingleChunk, renderPages } from "./assert-blocks.ts";
 import { createTestConversion, decodeRasterPage } from "./conversion-fixture.ts";
-import { screenshotFolder } from "../../../../setup/pictures.ts";
 
 const skip = needs("gs") || needs("pdftotext");
 const inspection = createInspection({ clock: systemClock, log: quietLog });

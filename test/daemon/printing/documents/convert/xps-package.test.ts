@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { unzipSync, zipSync } from "fflate";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { flattenXps } from "../../../../../daemon/printing/documents/convert/xps-package.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { flattenXps } from "#printing/documents/convert/xps-package.ts";
 
 const limits = { maxBytes: 10_000, maxPages: 2 };
 const withoutLastPage = {

@@ -5,7 +5,7 @@ import {
   finishOfOption,
   isDefaultChoice,
   paperTypeOf,
-} from "../../../../../daemon/printing/documents/driver-files/driver-choices.ts";
+} from "#printing/documents/driver-files/driver-choices.ts";
 
 test("a choice that is off or left to the printer orders nothing", () => {
   for (const choice of ["", "0", "NOT INSTALLED", "STAPLE_OFF", "NONE", "AUTOSELECT", "PRINTER-DEFAULT"])

@@ -4,22 +4,19 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/jobs/document.ts";
-import type { DriverCommand } from "../../../../../daemon/domain/printers/queue-driver.ts";
-import { LearnedPostScript } from "../../../../../daemon/printing/documents/driver-files/learned-postscript.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
-import {
-  type OriginalOptions,
-  streamOriginal,
-} from "../../../../../daemon/printing/documents/driver-files/passthrough-stream.ts";
-import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/strip-job-commands.ts";
-import { recognizeDocument } from "../../../../../daemon/printing/documents/format-detection.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { fc } from "../../../../runner/properties.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { DocumentFacts, DocumentFormat } from "#domain/jobs/document.ts";
+import type { DriverCommand } from "#domain/printers/queue-driver.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { DriverFileReader } from "#printing/documents/driver-files/file-reader.ts";
+import { LearnedPostScript } from "#printing/documents/driver-files/learned-postscript.ts";
+import { type OriginalOptions, streamOriginal } from "#printing/documents/driver-files/passthrough-stream.ts";
+import { stripDriverCommands } from "#printing/documents/driver-files/strip-job-commands.ts";
+import { recognizeDocument } from "#printing/documents/format-detection.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { NestedJobs } from "#printing/printers/drivers/pjl/nested-jobs.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { fc } from "#test/runner/properties.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 
 const exit = "\x1b%-12345X";

@@ -1,11 +1,9 @@
 // Tests the reading of accounts from the headers of drivers' files.
-import {
-  type HeaderAccount,
-  HeaderAccountReader,
-} from "../../../../../daemon/printing/documents/driver-files/header-account.ts";
+
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
+import { type HeaderAccount, HeaderAccountReader } from "#printing/documents/driver-files/header-account.ts";
 
 const withPjl = (line: string, body = "\x1bEtext"): string =>
   `\x1b%-12345X@PJL JOB\r\n@PJL ${line}\r\n@PJL ENTER LANGUAGE=PCL\r\n${body}`;

@@ -4,26 +4,21 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
 import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
-import type { JobId, PrinterName } from "../../../../../daemon/domain/ids.ts";
+import type { JobId, PrinterName } from "#domain/ids.ts";
+import { type DocumentFacts, type DocumentFormat, packFacts, plainTicket } from "#domain/jobs/document.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { withConversion } from "#printing/documents/convert/convert-before-delivery.ts";
+import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
+import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { createPpmReader } from "#printing/documents/inspect/pictures/ppm.ts";
+import { systemClock } from "#runtime/clock.ts";
 import {
-  type DocumentFacts,
-  type DocumentFormat,
-  packFacts,
-  plainTicket,
-} from "../../../../../daemon/domain/jobs/document.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
-import {
-  createInspection,
-  type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
-import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { answerQueries, partial } from "../../../../fakes/partial.ts";
-import { markupDocuments, markupPdf } from "../../../../fixtures/pdf-markup.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
+  buildPrintOrder,
+  createRecordingWatcher,
+} from "#test/daemon/printing/printers/drivers/driver-fixture.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { markupDocuments, markupPdf } from "#test/fixtures/pdf-markup.ts";
+import { needs } from "#test/setup/tools.ts";
 import { createTestConversion } from "../convert/conversion-fixture.ts";
 import { quietLog } from "./inspection-fixture.ts";
 

@@ -2,11 +2,11 @@
 // must not be mistaken for a blank page and charged as one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { writePicturePdf } from "../../../../../daemon/printing/documents/convert/picture-pdf.ts";
-import { compressStream } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
-import { hasUnrenderedPicture } from "../../../../../daemon/printing/documents/inspect/blank-pages.ts";
-import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
-import { jpegOf, photo, picture } from "../../../../fixtures/images.ts";
+import { writePicturePdf } from "#printing/documents/convert/pictures/picture-pdf.ts";
+import { compressStream } from "#printing/documents/convert/write-pdf.ts";
+import { hasUnrenderedPicture } from "#printing/documents/inspect/blank-pages.ts";
+import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
+import { jpegOf, photo, picture } from "#test/fixtures/images.ts";
 
 const side = 64;
 const jpeg = "/ColorSpace/DeviceRGB/Filter/DCTDecode";

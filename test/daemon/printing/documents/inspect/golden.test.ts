@@ -2,17 +2,14 @@
 // the pages, colour, sizes, copies and sides, or that the document is refused for the right reason.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import {
-  createInspection,
-  type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
-import { isSweep } from "../../../../runner/sweeps.ts";
-import { machineSandbox } from "../../../../setup/sandbox.ts";
-import { scratchFiles } from "../../../../setup/scratch.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { fixture, fixtureNames } from "#test/fixtures/make.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { machineSandbox } from "#test/setup/sandbox.ts";
+import { scratchFiles } from "#test/setup/scratch.ts";
+import { needs } from "#test/setup/tools.ts";
 import { inspectFixture, quietLog } from "./inspection-fixture.ts";
 
 /** Timeout for decompression bombs; normal documents get a minute. */

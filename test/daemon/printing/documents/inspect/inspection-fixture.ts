@@ -1,12 +1,12 @@
 // Shared helpers of the inspection tests: inspect a generated document, wait for a condition, examine
 // processes.
 import { createReadStream, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
-import type { DocumentFacts } from "../../../../../daemon/domain/jobs/document.ts";
-import type { Refusal } from "../../../../../daemon/domain/refusal.ts";
-import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import type { Fixture } from "../../../../fixtures/make.ts";
+import type { DocumentFacts } from "#domain/jobs/document.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { Fixture } from "#test/fixtures/make.ts";
 
 export const quietLog = createLog({ level: "error" });
 

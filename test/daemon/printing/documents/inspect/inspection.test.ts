@@ -4,20 +4,17 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { Readable } from "node:stream";
 import { after, afterEach, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import {
-  createInspection,
-  type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
-import { machineSandbox } from "../../../../setup/sandbox.ts";
-import { scratchFiles } from "../../../../setup/scratch.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { InspectSettings } from "#printing/documents/inspect/inspection-limits.ts";
+import { createInspection, type Inspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { findSandbox } from "#runtime/sandbox.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
+import { machineSandbox } from "#test/setup/sandbox.ts";
+import { scratchFiles } from "#test/setup/scratch.ts";
+import { needs } from "#test/setup/tools.ts";
 import {
   eventually,
   inspectFixture,

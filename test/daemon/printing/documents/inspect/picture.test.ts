@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { readPng } from "../../../../../daemon/printing/documents/convert/read-png.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { fixture } from "../../../../fixtures/make.ts";
-import { scanSheet } from "../../../../fixtures/scanned-text.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { readPng } from "#printing/documents/convert/pictures/read-png.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { fixture } from "#test/fixtures/make.ts";
+import { scanSheet } from "#test/fixtures/scanned-text.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });

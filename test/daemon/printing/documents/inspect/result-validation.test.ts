@@ -9,9 +9,9 @@ import {
   type Frame,
   FrameTooLong,
   frameKinds,
-} from "../../../../../daemon/printing/documents/inspect/frames.ts";
-import { parseInspectorResult } from "../../../../../daemon/printing/documents/inspect/result-validation.ts";
-import { fc } from "../../../../runner/properties.ts";
+} from "#printing/documents/inspect/frames.ts";
+import { parseInspectorResult } from "#printing/documents/inspect/result-validation.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const facts = {
   pages: [{ color: true, size: "a4" }],

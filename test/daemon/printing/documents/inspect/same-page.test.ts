@@ -2,11 +2,11 @@
 // rendered by different engines.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { pdfBytes, stream } from "../../../../fixtures/pdf-bytes.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
+import { needs } from "#test/setup/tools.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });

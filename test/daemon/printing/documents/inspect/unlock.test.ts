@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { fixture } from "../../../../fixtures/make.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { fixture } from "#test/fixtures/make.ts";
 import { eventually, quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { idleMs: 50 } });

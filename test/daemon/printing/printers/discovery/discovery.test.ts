@@ -7,20 +7,20 @@ import { createServer as createTcpServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createDiscovery } from "../../../../../daemon/printing/printers/discovery/index.ts";
-import { loopbackInterfaces } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { listCandidateUris } from "../../../../../daemon/printing/printers/discovery/probe.ts";
-import { addressesAround } from "../../../../../daemon/printing/printers/snmp/network-search.ts";
-import { deriveSnmpUser } from "../../../../../daemon/printing/printers/snmp/user.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { noIppeveprinter, startIppeveprinter } from "../../../../fakes/ippeveprinter.ts";
-import { startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
-import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
-import { usbPlacesIn, writeDeviceId } from "../../../../fakes/usb-printer.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { createDiscovery } from "#printing/printers/discovery/index.ts";
+import { loopbackInterfaces } from "#printing/printers/discovery/interfaces.ts";
+import { listCandidateUris } from "#printing/printers/discovery/probe.ts";
+import { addressesAround } from "#printing/printers/snmp/network-search.ts";
+import { deriveSnmpUser } from "#printing/printers/snmp/user.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { noIppeveprinter, startIppeveprinter } from "#test/fakes/printers/ippeveprinter.ts";
+import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
+import { startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { usbPlacesIn, writeDeviceId } from "#test/fakes/printers/usb-printer.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const parts = (port: number) => ({
   clock: systemClock,

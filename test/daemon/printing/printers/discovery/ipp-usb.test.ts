@@ -2,19 +2,19 @@
 // and does not confuse the printer with one plugged into another box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
-import { createDiscovery } from "../../../../../daemon/printing/printers/discovery/index.ts";
-import { loopbackInterfaces } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
-import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/address-guard.ts";
-import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
-import { startIppUsb } from "../../../../fakes/ipp-usb.ts";
-import { startFakePrinter } from "../../../../fakes/printer.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { createDiscovery } from "#printing/printers/discovery/index.ts";
+import { loopbackInterfaces } from "#printing/printers/discovery/interfaces.ts";
+import { openPrinter, toClusterUri } from "#printing/printers/drivers/registry.ts";
+import { systemClock as clock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { systemRandom as random } from "#runtime/random.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { startIppUsb } from "#test/fakes/printers/ipp-usb.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../drivers/driver-fixture.ts";
 
 const here = "box-1" as BoxId;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Socket } from "node:dgram";
 import { EventEmitter } from "node:events";
 import { test } from "node:test";
-import { openMulticastDns } from "../../../../../daemon/printing/printers/discovery/browse.ts";
+import { openMulticastDns } from "#printing/printers/discovery/browse.ts";
 
 test("an mDNS packet that claims more records than it holds is dropped", async () => {
   const wire = new EventEmitter();

@@ -1,8 +1,8 @@
 // Tests assembling DNS-SD records into printers, each listed once, whichever records arrive and in any order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Announcements, type DnsRecord } from "../../../../../daemon/printing/printers/discovery/records.ts";
-import { fc } from "../../../../runner/properties.ts";
+import { Announcements, type DnsRecord } from "#printing/printers/discovery/records.ts";
+import { fc } from "#test/runner/properties.ts";
 
 const service = "_ipp._tcp.local";
 const txt = (...facts: string[]) => facts.map((fact) => Buffer.from(fact));

@@ -1,12 +1,12 @@
 // Tests how each make of printer gets an accounting code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { nameValue } from "#ipp-protocol/build.ts";
 import {
   ippCodeAttributes,
   pjlCodeCommands,
   postScriptCodeLine,
-} from "../../../../../daemon/printing/printers/drivers/accounting-code.ts";
-import { nameValue } from "../../../../../daemon/ipp-protocol/build.ts";
+} from "#printing/printers/drivers/accounting-code.ts";
 
 test("each make gets its own PJL commands, without characters that would end a string", () => {
   const comment = "COMMENT OID_ATT_ACCOUNTING_INFORMATION_AVP";

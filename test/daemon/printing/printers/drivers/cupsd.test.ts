@@ -1,19 +1,19 @@
 // Tests printing to a queue of a real CUPS server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { text } from "../../../../../daemon/ipp-protocol/build.ts";
-import { buildCalibrationPdf, calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
-import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/address-guard.ts";
-import { createFastClock } from "../../../../fakes/clock.ts";
-import { startCupsd } from "../../../../fakes/cupsd.ts";
-import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { needsCupsd } from "../../../../setup/cupsd.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { text } from "#ipp-protocol/build.ts";
+import { buildCalibrationPdf, calibrate } from "#printing/printers/calibration.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { openPrinter, toClusterUri } from "#printing/printers/drivers/registry.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { Guard } from "#runtime/outgoing/address-guard.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { startCupsd } from "#test/fakes/cupsd.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { needsCupsd } from "#test/setup/cupsd.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 test("a job sent to CUPS arrives and is found by id and name, but CUPS's page count is not trusted", {

@@ -1,12 +1,9 @@
 // Shared helpers of the printer driver tests: a print order like the one a driver gets when a job is
 // released, and a sped-up clock that turns timeouts of minutes into seconds.
-import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
-import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
-import type {
-  JobWatcher,
-  PrintOrder,
-  Progress,
-} from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
+
+import type { ReservationId } from "#domain/ids.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import type { JobWatcher, PrintOrder, Progress } from "#printing/printers/drivers/driver-interface.ts";
 
 export interface TestOrder extends PrintOrder {
   /** Number of document bytes that the driver has read so far. */

@@ -5,10 +5,10 @@ import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/p
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { createFolderPrinter } from "../../../../../daemon/printing/printers/drivers/folder.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { createFolderPrinter } from "#printing/printers/drivers/folder.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 async function folder(t: TestContext): Promise<string> {

@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
-import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { noIppeveprinter, startIppeveprinter } from "../../../../fakes/ippeveprinter.ts";
+import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { noIppeveprinter, startIppeveprinter } from "#test/fakes/printers/ippeveprinter.ts";
 import { buildPrintOrder, createRecordingWatcher, type TestOrder } from "./driver-fixture.ts";
 
 const skip = noIppeveprinter();

@@ -7,9 +7,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
-import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
-import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { createFastClock } from "../../../../fakes/clock.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const root = path.join(import.meta.dirname, "../../../../..");
@@ -27,7 +27,7 @@ async function* linesOf(t: TestContext, args: readonly string[]): AsyncGenerator
 }
 
 const sender = (uri: string): string => `
-  import { createIppPrinter } from "${root}/daemon/printing/printers/drivers/ipp.ts";
+  import { createIppPrinter } from "${root}/daemon/printing/printers/drivers/ipp/ipp.ts";
   import { systemClock } from "${root}/daemon/runtime/clock.ts";
   import { buildPrintOrder, createRecordingWatcher } from "${root}/test/daemon/printing/printers/drivers/driver-fixture.ts";
   const device = createIppPrinter(${JSON.stringify(uri)}, { clock: systemClock, trust: { accept: async () => true } });
@@ -43,7 +43,7 @@ for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
     t.after(() => rm(directory, { recursive: true }));
     const paperFile = path.join(directory, "paper");
     const printer = linesOf(t, [
-      `${root}/test/fakes/printer-main.ts`,
+      `${root}/test/fakes/printers/printer-main.ts`,
       "--paper",
       paperFile,
       "--pages",

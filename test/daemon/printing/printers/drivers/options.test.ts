@@ -2,29 +2,16 @@
 // PJL.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
-import {
-  defaultCapabilities,
-  listUnsupportedFeatures,
-} from "../../../../../daemon/domain/printers/printer-capabilities.ts";
-import {
-  attribute,
-  collection,
-  enumeration,
-  group,
-  integer,
-  keyword,
-} from "../../../../../daemon/ipp-protocol/build.ts";
-import { type Attribute, tags } from "../../../../../daemon/ipp-protocol/message.ts";
-import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
-import { readOptions } from "../../../../../daemon/printing/printers/drivers/ipp-options.ts";
-import { buildJobHeader } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
-import {
-  type PjlAbilities,
-  readPjlAbilities,
-} from "../../../../../daemon/printing/printers/drivers/pjl-capabilities.ts";
-import { parsePjlMessage } from "../../../../../daemon/printing/printers/drivers/pjl-messages.ts";
-import { finisherVariables, variables } from "../../../../fakes/pjl-printer-info.ts";
+import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
+import { defaultCapabilities, listUnsupportedFeatures } from "#domain/printers/printer-capabilities.ts";
+import { attribute, collection, enumeration, group, integer, keyword } from "#ipp-protocol/build.ts";
+import { type Attribute, tags } from "#ipp-protocol/message.ts";
+import { ticketAttributes } from "#printing/printers/drivers/ipp/ipp-job-attributes.ts";
+import { readOptions } from "#printing/printers/drivers/ipp/ipp-options.ts";
+import { buildJobHeader } from "#printing/printers/drivers/pjl/pjl.ts";
+import { type PjlAbilities, readPjlAbilities } from "#printing/printers/drivers/pjl/pjl-capabilities.ts";
+import { parsePjlMessage } from "#printing/printers/drivers/pjl/pjl-messages.ts";
+import { finisherVariables, variables } from "#test/fakes/printers/pjl-printer-info.ts";
 
 const format = "application/pdf";
 const read = (...attributes: Attribute[]) => readOptions(group(tags.printer, attributes));

@@ -1,7 +1,7 @@
 // Tests how a printer's report of its trays becomes paper levels.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasKnownLevel, paperLevelsOf } from "../../../../../daemon/printing/printers/drivers/paper-level.ts";
+import { hasKnownLevel, paperLevelsOf } from "#printing/printers/drivers/paper-level.ts";
 
 test("a tray's negative level is a code, and a positive one is between 1 and 100 percent", () => {
   for (const [level, capacity, unit, shown] of [

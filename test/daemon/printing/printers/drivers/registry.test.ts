@@ -1,9 +1,9 @@
 // Tests which driver each printer URI selects, and the error message for invalid URIs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { openPrinter } from "#printing/printers/drivers/registry.ts";
+import { systemClock } from "#runtime/clock.ts";
 
 const open = (uri: string) =>
   openPrinter(uri, {

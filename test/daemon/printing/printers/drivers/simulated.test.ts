@@ -4,19 +4,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type {
-  PrinterDevice,
-  PrinterStatus,
-  Progress,
-} from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
-import {
-  createSimulatedPrinters,
-  type SimulatedPrinter,
-} from "../../../../../daemon/printing/printers/drivers/simulated.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { PrinterDevice, PrinterStatus, Progress } from "#printing/printers/drivers/driver-interface.ts";
+import { openPrinter } from "#printing/printers/drivers/registry.ts";
+import { createSimulatedPrinters, type SimulatedPrinter } from "#printing/printers/drivers/simulated.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const instantClock = { ...systemClock, sleep: async () => undefined };

@@ -1,7 +1,7 @@
 // Tests when a toner is low and a waste container is full.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toSupply } from "../../../../../daemon/printing/printers/drivers/supply.ts";
+import { toSupply } from "#printing/printers/drivers/supply.ts";
 
 const report = { name: "Cyan", low: undefined, high: undefined, colors: ["#00FFFF"], waste: false };
 const supply = { name: "Cyan", colors: ["#00ffff"] };

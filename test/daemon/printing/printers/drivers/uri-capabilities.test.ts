@@ -1,11 +1,8 @@
 // Tests the capabilities that a printer's address states.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  applyUriCapabilities,
-  isCapabilityQuery,
-} from "../../../../../daemon/printing/printers/drivers/uri-capabilities.ts";
-import { defaultCapabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
+import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { applyUriCapabilities, isCapabilityQuery } from "#printing/printers/drivers/uri-capabilities.ts";
 
 test("an address may name a known language and deny colour or duplex, and nothing else", () => {
   for (const query of ["", "takes=RAW", "color=yes", "takes=PCL&color=no&duplex=no"])

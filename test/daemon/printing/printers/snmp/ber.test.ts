@@ -1,8 +1,8 @@
 // Tests that integers are BER-encoded as strict X.690 agents require.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { berTags, encodeInteger, readStrictly } from "../../../../../daemon/printing/printers/snmp/ber.ts";
-import { fc } from "../../../../runner/properties.ts";
+import { berTags, encodeInteger, readStrictly } from "#printing/printers/snmp/ber.ts";
+import { fc } from "#test/runner/properties.ts";
 
 test("BER integers use the fewest octets that hold value and sign, as bsnmpd requires", () => {
   assert.deepEqual(encodeInteger(0), [2, 1, 0]);

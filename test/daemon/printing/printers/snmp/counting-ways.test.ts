@@ -2,10 +2,10 @@
 // count pages. The simulated printer prints one side per second and can jam after any side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { LifeCount } from "../../../../../daemon/domain/printers/printing.ts";
-import { LifeCountEvidence } from "../../../../../daemon/printing/printers/snmp/page-evidence.ts";
-import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { type ExpectedPages, judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import { LifeCountEvidence } from "#printing/printers/snmp/page-evidence.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 
 interface Counter {
   readonly unit: LifeCount["unit"];

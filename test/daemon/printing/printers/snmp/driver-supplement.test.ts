@@ -1,16 +1,13 @@
 // Tests supplementing a printer's driver with SNMP data, against Debian's snmpd.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
-import type {
-  PrinterDevice,
-  PrinterStatus,
-} from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/driver-supplement.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { type FakePrinterMib, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { PrinterDevice, PrinterStatus } from "#printing/printers/drivers/driver-interface.ts";
+import { withSnmpAgent } from "#printing/printers/snmp/driver-supplement.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { type FakePrinterMib, startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("snmpd");
 

@@ -1,9 +1,9 @@
 // Tests how the box tells other senders' pages from its own on a printer's counter.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ForeignPageDetector } from "../../../../../daemon/printing/printers/snmp/foreign-pages.ts";
-import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { ForeignPageDetector } from "#printing/printers/snmp/foreign-pages.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
 
 const unit = "impressions";
 

@@ -2,17 +2,13 @@
 // running.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { SnmpConnection } from "../../../../../daemon/printing/printers/snmp/connection.ts";
-import { decodePacket } from "../../../../../daemon/printing/printers/snmp/packet.ts";
-import { readCondition } from "../../../../../daemon/printing/printers/snmp/reader.ts";
-import { SnmpSession } from "../../../../../daemon/printing/printers/snmp/session.ts";
-import {
-  deriveSnmpUser,
-  localizeKeys,
-  type SnmpKeys,
-} from "../../../../../daemon/printing/printers/snmp/user.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
+import { SnmpConnection } from "#printing/printers/snmp/connection.ts";
+import { decodePacket } from "#printing/printers/snmp/packet.ts";
+import { readCondition } from "#printing/printers/snmp/reader.ts";
+import { SnmpSession } from "#printing/printers/snmp/session.ts";
+import { deriveSnmpUser, localizeKeys, type SnmpKeys } from "#printing/printers/snmp/user.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 import {
   agentEngine,
   berElement,
@@ -21,7 +17,7 @@ import {
   pduOf,
   startFaultyAgent,
   wrapInSnmpV3,
-} from "../../../../fakes/snmp-nonsense.ts";
+} from "#test/fakes/printers/snmp-nonsense.ts";
 
 async function startAgent(t: TestContext, answer: Parameters<typeof startFaultyAgent>[0]) {
   const liar = await startFaultyAgent(answer);

@@ -2,13 +2,13 @@
 // no count. The SNMP agent is Debian's snmpd; the driver and the paper are simulated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
-import type { PrinterDevice } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/driver-supplement.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { createFastClock } from "../../../../fakes/clock.ts";
-import { type FakePrinterMib, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { PrinterDevice } from "#printing/printers/drivers/driver-interface.ts";
+import { withSnmpAgent } from "#printing/printers/snmp/driver-supplement.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { createFastClock } from "#test/fakes/clock.ts";
+import { type FakePrinterMib, startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../drivers/driver-fixture.ts";
 
 const skip = needs("snmpd");

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { test } from "node:test";
-import { loopbackInterfaces } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { SnmpConnection, type SnmpDeps } from "../../../../../daemon/printing/printers/snmp/connection.ts";
-import { searchSnmpPrinters } from "../../../../../daemon/printing/printers/snmp/network-search.ts";
-import { SnmpSession } from "../../../../../daemon/printing/printers/snmp/session.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
+import { loopbackInterfaces } from "#printing/printers/discovery/interfaces.ts";
+import { SnmpConnection, type SnmpDeps } from "#printing/printers/snmp/connection.ts";
+import { searchSnmpPrinters } from "#printing/printers/snmp/network-search.ts";
+import { SnmpSession } from "#printing/printers/snmp/session.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { systemRandom } from "#runtime/random.ts";
 
 type Ask = (deps: SnmpDeps, signal: AbortSignal) => Promise<unknown>;
 

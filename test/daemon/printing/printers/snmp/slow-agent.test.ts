@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { test } from "node:test";
-import { SnmpConnection } from "../../../../../daemon/printing/printers/snmp/connection.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
-import { startCopier } from "../../../../fakes/copier.ts";
-import { needs } from "../../../../setup/tools.ts";
+import { SnmpConnection } from "#printing/printers/snmp/connection.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { ManualClock } from "#test/fakes/clock.ts";
+import { startCopier } from "#test/fakes/copiers/copier.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const lifeCount = "1.3.6.1.2.1.43.10.2.1.4.1.1";
 

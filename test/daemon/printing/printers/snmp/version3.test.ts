@@ -3,18 +3,18 @@
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { type TestContext, test } from "node:test";
-import type { LifeCount } from "../../../../../daemon/domain/printers/printing.ts";
-import { SnmpAgent } from "../../../../../daemon/printing/printers/snmp/agent.ts";
-import { snmpVersions } from "../../../../../daemon/printing/printers/snmp/codec.ts";
-import { SnmpConnection } from "../../../../../daemon/printing/printers/snmp/connection.ts";
-import { readCounters } from "../../../../../daemon/printing/printers/snmp/reader.ts";
-import { SnmpSession } from "../../../../../daemon/printing/printers/snmp/session.ts";
-import { deriveSnmpUser, type SnmpPasswords } from "../../../../../daemon/printing/printers/snmp/user.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
-import { needs } from "../../../../setup/tools.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
+import { SnmpAgent } from "#printing/printers/snmp/agent.ts";
+import { snmpVersions } from "#printing/printers/snmp/codec.ts";
+import { SnmpConnection } from "#printing/printers/snmp/connection.ts";
+import { readCounters } from "#printing/printers/snmp/reader.ts";
+import { SnmpSession } from "#printing/printers/snmp/session.ts";
+import { deriveSnmpUser, type SnmpPasswords } from "#printing/printers/snmp/user.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { isFault } from "#runtime/faults.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";
+import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("snmpd");
 

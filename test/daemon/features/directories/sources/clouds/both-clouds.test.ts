@@ -2,9 +2,9 @@
 // answers badly makes nobody leave.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cloudPresets } from "../../../../../../daemon/features/directories/sources/clouds/cloud-settings.ts";
-import { isSourceProblem } from "../../../../../../daemon/features/directories/sources/source-problem.ts";
-import { needs } from "../../../../../setup/tools.ts";
+import { cloudPresets } from "#features/directories/sources/clouds/cloud-settings.ts";
+import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
+import { needs } from "#test/setup/tools.ts";
 import { by, setUp } from "./cloud-fixture.ts";
 
 const skip = needs("openssl");

@@ -6,20 +6,17 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import type { TestContext } from "node:test";
 import { ProxyAgent, request as send } from "undici";
-import { defined } from "../../../../../../daemon/domain/defined.ts";
-import type { BoxId, SourceName } from "../../../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../../../daemon/domain/refusal.ts";
-import type { SourceRun } from "../../../../../../daemon/domain/people/user-source.ts";
-import {
-  type CloudPreset,
-  cloudOptions,
-} from "../../../../../../daemon/features/directories/sources/clouds/cloud-settings.ts";
-import { SourceRuns } from "../../../../../../daemon/features/directories/sources/sync-runner.ts";
-import { type Clock, systemClock } from "../../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../../daemon/runtime/log.ts";
-import type { HttpClient } from "../../../../../../daemon/runtime/outgoing/http-client.ts";
-import { type Clouds, startClouds } from "../../../../../fakes/clouds/clouds.ts";
-import { openBooksFixture } from "../../../../books/books-fixture.ts";
+import { defined } from "#domain/defined.ts";
+import type { BoxId, SourceName } from "#domain/ids.ts";
+import type { SourceRun } from "#domain/people/user-source.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { type CloudPreset, cloudOptions } from "#features/directories/sources/clouds/cloud-settings.ts";
+import { SourceRuns } from "#features/directories/sources/sync-runner.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import type { HttpClient } from "#runtime/outgoing/http-client.ts";
+import { openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { type Clouds, startClouds } from "#test/fakes/clouds/clouds.ts";
 
 export const by = { kind: "operator", name: "cli" } as const;
 export const source = "school" as SourceName;
@@ -139,7 +136,13 @@ export async function setUp(t: TestContext, preset: CloudPreset) {
     ...{ currency: "EUR", zone: "UTC", folder: data, box: "box" as BoxId, mayRead: true },
     ...{ accounting, clock, log: createLog({ level: "error" }), language: () => "en" as const },
     ...{ pins: { add: () => undefined }, findBooking: () => undefined },
-    secrets: { cardIndex: index, codeIndex: index, seal: index, mac: (text) => text, unseal: (text) => text },
+    secrets: {
+      cardIndex: index,
+      codeIndex: index,
+      encrypt: index,
+      mac: (text) => text,
+      decrypt: (text) => text,
+    },
     http: throughGateway(dispatcher, gateway),
   });
   const optionsWith = (changed: object = {}) => cloudOptions.parse({ ...tenant.options, ...changed });

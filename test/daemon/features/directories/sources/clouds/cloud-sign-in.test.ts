@@ -2,20 +2,17 @@
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
 import { type TestContext, test } from "node:test";
-import type { ProviderName } from "../../../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../../../daemon/domain/refusal.ts";
-import { deriveUserId } from "../../../../../../daemon/features/directories/index.ts";
-import {
-  type CloudPreset,
-  cloudPresets,
-} from "../../../../../../daemon/features/directories/sources/clouds/cloud-settings.ts";
-import { ProviderSignIn } from "../../../../../../daemon/features/sign-in/providers/single-sign-on.ts";
-import { systemClock } from "../../../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../../../daemon/runtime/log.ts";
-import { testHttpClient } from "../../../../../fakes/http-client.ts";
-import { startOidcProvider } from "../../../../../fakes/oidc-provider.ts";
-import { needs } from "../../../../../setup/tools.ts";
-import { logIn } from "../../../sign-in/sign-in-services-fixture.ts";
+import type { ProviderName } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { deriveUserId } from "#features/directories/index.ts";
+import { type CloudPreset, cloudPresets } from "#features/directories/sources/clouds/cloud-settings.ts";
+import { ProviderSignIn } from "#features/sign-in/providers/single-sign-on.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { createLog } from "#runtime/logs/log.ts";
+import { logIn } from "#test/daemon/features/sign-in/sign-in-services-fixture.ts";
+import { testHttpClient } from "#test/fakes/http-client.ts";
+import { startOidcProvider } from "#test/fakes/sign-in/oidc-provider.ts";
+import { needs } from "#test/setup/tools.ts";
 import { by, setUp } from "./cloud-fixture.ts";
 
 const skip = needs("openssl");
@@ -45,7 +42,7 @@ async function setUpSignIn(t: TestContext, preset: CloudPreset) {
       log: createLog({ level: "error" }),
     },
     recordSecurityEvent: () => undefined,
-    secrets: { mac: hash, tokenHash: hash, seal: (text) => text, unseal: (text) => text },
+    secrets: { mac: hash, tokenHash: hash, encrypt: (text) => text, decrypt: (text) => text },
     http: { send: (address, request) => send(toLocal(address), request), open: () => assert.fail() },
   });
   const settings = { name: provider, kind: "oidc", address: issuer, client, secret, offered: true } as const;

@@ -1,12 +1,12 @@
 // Tests what is particular to Microsoft Entra ID and to Google Workspace as sources.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../../../daemon/domain/refusal.ts";
-import { listEndingSecrets } from "../../../../../../daemon/features/directories/index.ts";
-import { isSourceProblem } from "../../../../../../daemon/features/directories/sources/source-problem.ts";
-import { googleScopes } from "../../../../../fakes/clouds/google-identity.ts";
-import { needs } from "../../../../../setup/tools.ts";
+import type { UserId } from "#domain/ids.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { listEndingSecrets } from "#features/directories/index.ts";
+import { isSourceProblem } from "#features/directories/sources/source-problem.ts";
+import { googleScopes } from "#test/fakes/clouds/google-identity.ts";
+import { needs } from "#test/setup/tools.ts";
 import { by, setUp, source } from "./cloud-fixture.ts";
 
 const skip = needs("openssl");

@@ -1,7 +1,7 @@
 // Tests that a cloud's refusal for one mailbox, account or group is named, and ends nothing for the others.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { needs } from "../../../../../setup/tools.ts";
+import { needs } from "#test/setup/tools.ts";
 import { setUp, source } from "./cloud-fixture.ts";
 
 const skip = needs("openssl");

@@ -1,0 +1,97 @@
+// Queries a user's timeline from the ledger, newest first: ended jobs, refused or stopped attempts, payments,
+// refunds and corrections.
+import { type PrinterName, type UserId, userAccount } from "#domain/ids.ts";
+import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "#domain/money/ledger.ts";
+import type { BooksFile } from "../ledger-database.ts";
+
+export interface TimelineQuery {
+  readonly user: UserId;
+  /** Start of the period in ms since 1970, inclusive; `to` is exclusive. */
+  readonly from?: number;
+  readonly to?: number;
+  readonly state?: TimelineState;
+  readonly printer?: PrinterName;
+  /** Only rows with a lower `seq` than this. */
+  readonly before?: number;
+  readonly limit: number;
+}
+
+export interface TimelineRow {
+  readonly seq: number;
+  readonly row: JobRow | AttemptRow | MoneyRow;
+}
+
+const buildFieldSql = (name: string): string => `json_extract(json, '$.${name}')`;
+
+/** SQL condition for each way in which a job can end. */
+export const jobEndConditions: Readonly<Record<JobEnd, string>> = {
+  printed: `${buildFieldSql("ended")} = 'completed'`,
+  "partly-printed": `${buildFieldSql("ended")} <> 'completed' AND ${buildFieldSql("impressions")} > 0`,
+  "not-printed": `${buildFieldSql("ended")} = 'aborted' AND ${buildFieldSql("impressions")} = 0`,
+  deleted: `${buildFieldSql("ended")} = 'canceled' AND ${buildFieldSql("impressions")} = 0 AND ${buildFieldSql("reason")} IS NOT 'retention'`,
+  expired: `${buildFieldSql("ended")} = 'canceled' AND ${buildFieldSql("reason")} IS 'retention'`,
+};
+
+const attemptConditions: Partial<Record<TimelineState, string>> = {
+  refused: `${buildFieldSql("refusal")} IS NOT NULL`,
+  stopped: `${buildFieldSql("refusal")} IS NULL`,
+};
+
+/** A charge that no job's row includes: one that was moved, taken out of suspense, or made for a second print. */
+const isStandaloneChargeSql = `(kind = 'charge' AND ${buildFieldSql("standalone")})`;
+
+const moneyKindConditions: Partial<Record<TimelineState, string>> = {
+  "top-up": "kind = 'top-up'",
+  refund: "kind = 'refund'",
+  adjustment: `(kind = 'adjustment' OR ${isStandaloneChargeSql})`,
+};
+const allMoneyKindsSql = `(kind IN ('top-up', 'refund', 'adjustment') OR ${isStandaloneChargeSql})`;
+
+const isEnd = (state: TimelineState): state is JobEnd => state in jobEndConditions;
+
+/**
+ * Reads the ledger rows for a user's history. Each kind of row is read through its own index, and the results
+ * are merged.
+ */
+export function readTimeline(books: BooksFile, query: TimelineQuery): TimelineRow[] {
+  const {
+    user,
+    from = 0,
+    to = Number.MAX_SAFE_INTEGER,
+    before = Number.MAX_SAFE_INTEGER,
+    state,
+    printer,
+    limit,
+  } = query;
+  const found: TimelineRow[] = [];
+  const collectRows = (sql: string, ...values: (string | number)[]): void => {
+    const rows = books.guard(() =>
+      books.database.prepare(`${sql} ORDER BY seq DESC LIMIT ?`).all(...values, limit),
+    );
+    for (const { seq, json } of rows)
+      found.push({ seq: Number(seq), row: books.row(json) as TimelineRow["row"] });
+  };
+  const collectUserRows = (kind: string, condition = "true"): void =>
+    collectRows(
+      `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${buildFieldSql("user")} = ? AND seq < ? AND +at >= ? AND +at < ?
+         AND ${condition} ${printer === undefined ? "" : `AND +${buildFieldSql("printer")} = ?`}`,
+      user,
+      before,
+      from,
+      to,
+      ...(printer === undefined ? [] : [printer]),
+    );
+  if (state === undefined || isEnd(state)) collectUserRows("job", state && jobEndConditions[state]);
+  if (state === undefined || attemptConditions[state])
+    collectUserRows("attempt", state && attemptConditions[state]);
+  if (printer === undefined && (state === undefined || moneyKindConditions[state]))
+    collectRows(
+      `SELECT DISTINCT leg.seq AS seq, json FROM leg JOIN row ON row.seq = leg.seq
+       WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND ${(state && moneyKindConditions[state]) ?? allMoneyKindsSql}`,
+      userAccount(user),
+      before,
+      from,
+      to,
+    );
+  return found.sort((a, b) => b.seq - a.seq).slice(0, limit);
+}

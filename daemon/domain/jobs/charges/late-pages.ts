@@ -1,0 +1,61 @@
+// Prices the pages that came out after their print was settled, at a printer that did not confirm its
+// cancellation.
+
+import { mapUse, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
+import { money } from "#domain/money/money.ts";
+import { computeQuotaUse, pricePrintedSides, type Settlement } from "./final-charge.ts";
+import type { PriceLine } from "./price.ts";
+import type { Reservation } from "./reservation.ts";
+
+/** Returns the part of `whole`, the settlement by the printer's last count, that lies beyond `paid` sides. */
+export function computeLateSettlement(reservation: Reservation, whole: Settlement, paid: number): Settlement {
+  const before = pricePrintedSides(reservation, paid, true);
+  const after = pricePrintedSides(reservation, whole.impressions, true);
+  const total = money(Math.max(0, after.quote.total - before.quote.total));
+  const offered = mapUse((measure) => Math.max(0, after.offered[measure] - before.offered[measure]));
+  const paper = {
+    impressions: whole.impressions - paid,
+    impressionsColor: after.quote.impressionsColor - before.quote.impressionsColor,
+    sheets: after.quote.sheets - before.quote.sheets,
+  };
+  const use = quotaUseOf({ ...paper, total: money(total + offered.amount) });
+  return {
+    ...paper,
+    evidence: whole.evidence,
+    lines: after.quote.lines.flatMap((line) => subtractLine(line, before.quote.lines)),
+    ...toOfferedField(offered),
+    charges: reservation.holds.map(({ account, amount }) => ({
+      account,
+      amount: money(Math.min(amount, total)),
+    })),
+    used: computeQuotaUse(reservation.quotas ?? [], use, offered),
+    verified: whole.verified,
+    none: false,
+    stopped: false,
+  };
+}
+
+const quantities = ["impressions", "sheets", "finished", "offered", "amount"] as const;
+
+const subjectOf = (line: PriceLine): string =>
+  [
+    line.color,
+    line.size,
+    line.millimetres,
+    line.paperType,
+    line.finish,
+    line.group,
+    quantities.map((name) => name in line),
+  ].join();
+
+function subtractLine(line: PriceLine, earlierLines: readonly PriceLine[]): readonly PriceLine[] {
+  const earlier = earlierLines.find((each) => subjectOf(each) === subjectOf(line));
+  // The unit price of these two kinds of line is a sum over the others.
+  const isSum = line.group !== undefined || line.offered !== undefined;
+  const differences = [...quantities, ...(isSum ? (["unitPrice"] as const) : [])]
+    .filter((name) => name in line)
+    .map((name) => [name, (line[name] ?? 0) - (earlier?.[name] ?? 0)] as const);
+  return differences.every(([, difference]) => difference === 0)
+    ? []
+    : [{ ...line, ...Object.fromEntries(differences) }];
+}

@@ -1,0 +1,483 @@
+// Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
+// explained. Each line is rounded once, half up.
+import type { LocalRecord } from "#domain/access/role-permissions.ts";
+import { defined } from "#domain/defined.ts";
+import type { PriceName, PrinterName } from "#domain/ids.ts";
+import type { Offer } from "#domain/limits/offer.ts";
+import type { Approver } from "#domain/limits/print-approval.ts";
+import type { SharedPurse } from "#domain/limits/purse.ts";
+import { applyPermille, type Money, money, zero } from "#domain/money/money.ts";
+import type { Savings } from "#domain/reports/saving.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { sumBy, totalAmount } from "#domain/sum.ts";
+import {
+  addToTally,
+  copiesOf,
+  type Impression,
+  impressionsInCopy,
+  type PackedFacts,
+  sidesOf,
+  type Tally,
+  type Ticket,
+  tallyOfCopy,
+} from "../document.ts";
+import type { DriverOption } from "../driver-file.ts";
+import { toBilledFacts } from "../options/blank-backs.ts";
+import { type FinishKind, finishesOf, kindOfFinish } from "../options/finishings.ts";
+import {
+  countSheetsOut,
+  countSides,
+  countTimesOut,
+  outputOrderOf,
+  tallyFirstSides,
+} from "../options/output-order.ts";
+import type { SizeChange } from "../paper/size-change.ts";
+import type { Watermark } from "../watermark.ts";
+import {
+  costOfRate,
+  type LargeFormatPrices,
+  type PricedSize,
+  priceSide,
+  rebaseLargeFormat,
+  type SidePrice,
+  type SizePrices,
+  type Tariff,
+} from "./size-price.ts";
+
+export interface Prices extends SizePrices {
+  /** Price per sheet of paper, of any size. Defaults to 0. */
+  readonly sheet?: Money;
+  /** Price per stapled or punched copy, unless `finishes` has its own price for that. Defaults to 0. */
+  readonly finishing?: Money;
+  /** Price per copy for each kind of finish, such as `{ fold: 200 }`. */
+  readonly finishes?: Readonly<Partial<Record<FinishKind, Money>>>;
+  /** Surcharge per sheet by paper type, on top of `sheet`, such as `{ cardstock: 1000 }`. */
+  readonly paperTypes?: Readonly<Record<string, Money>>;
+  /** Prices at copiers. By default copies cost the same as prints, and scans and faxes are free. */
+  readonly copier?: CopierPrices;
+  /**
+   * Factors on the whole price for members of user groups, in permille: `{ staff: 500 }`. A user who is in
+   * several of these groups gets the lowest factor.
+   */
+  readonly groups?: Readonly<Record<string, number>>;
+  /**
+   * VAT included in these prices, in permille of the net amount (200 is 20 %). If absent or 0, receipts show
+   * no VAT.
+   */
+  readonly vat?: number;
+}
+
+/** Prices of a copied side of A4, and of a scanned or faxed page. */
+export interface CopierPrices {
+  readonly mono?: Money;
+  readonly color?: Money;
+  readonly scan?: Money;
+  readonly fax?: Money;
+}
+
+export interface PriceProfile extends Prices, LocalRecord {
+  readonly name: PriceName;
+  readonly version?: number;
+  /** A scheduled price change: the prices that replace the current ones at `from`, in ms since 1970. */
+  readonly next?: Prices & { readonly from: number };
+}
+
+/**
+ * A change to a price profile. Omitted fields stay; only a new profile needs both `mono` and `color`. `from`
+ * schedules the change, and "never" cancels a scheduled one.
+ */
+export interface PriceChange extends Partial<Omit<Prices, "sizes" | "tariff" | "largeFormat">> {
+  readonly name: PriceName;
+  /** Null removes a size's factor. */
+  readonly sizes?: Readonly<Partial<Record<PricedSize, number | null>>>;
+  /** Null removes a price. */
+  readonly tariff?: Tariff<Money | null>;
+  /** Null removes the prices by area or length. */
+  readonly largeFormat?: LargeFormatPrices | null;
+  readonly from?: number | "never";
+}
+
+/**
+ * Returns the price profile in force at a time, without any change scheduled for later. If a scheduled change
+ * has taken effect by then, the profile's version is one higher, as after any edit.
+ */
+export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<PriceProfile, "next"> {
+  if (!next || at < next.from) return profile;
+  const { from: _from, ...prices } = next;
+  const { name, version = 1 } = profile;
+  return { name, version: version + 1, ...prices };
+}
+
+/**
+ * Carries a change of the current prices (from `previous` to `current`) over to the prices scheduled for a
+ * later date. A scheduled price that was the same as in `previous` takes its value from `current`. The other
+ * scheduled prices are kept.
+ */
+export function rebaseScheduledPrices<P extends Prices>(
+  previous: Prices,
+  current: Prices,
+  scheduled: P,
+): Omit<P, "largeFormat" | "tariff"> & Prices {
+  const rebase = <T>(part: (prices: Prices) => T): T =>
+    part(scheduled) === part(previous) ? part(current) : part(scheduled);
+  const { largeFormat: _, tariff: _tariff, ...others } = scheduled;
+  return {
+    ...others,
+    ...defined({
+      largeFormat: rebaseLargeFormat(previous.largeFormat, current.largeFormat, scheduled.largeFormat),
+    }),
+    ...toTariffField(rebaseFactors(previous.tariff, current.tariff, scheduled.tariff)),
+    mono: rebase(({ mono }) => mono),
+    color: rebase(({ color }) => color),
+    duplex: rebase(({ duplex = 1000 }) => duplex),
+    sheet: rebase(({ sheet = zero }) => sheet),
+    finishing: rebase(({ finishing = zero }) => finishing),
+    vat: rebase(({ vat = 0 }) => vat),
+    sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, { a3: 1000, a4: 1000, a5: 1000 }),
+    groups: rebaseFactors(previous.groups, current.groups, scheduled.groups),
+    ...(current.finishes || scheduled.finishes
+      ? { finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes) }
+      : {}),
+    ...(current.paperTypes || scheduled.paperTypes
+      ? { paperTypes: rebaseFactors(previous.paperTypes, current.paperTypes, scheduled.paperTypes) }
+      : {}),
+    ...(JSON.stringify(scheduled.copier) === JSON.stringify(previous.copier)
+      ? { copier: current.copier ?? {} }
+      : {}),
+  };
+}
+
+/** Leaves out the prices that are null, and the field itself if none is left. */
+export function toTariffField(tariff: Tariff<Money | null>): Pick<Prices, "tariff"> {
+  const priced = Object.entries(tariff).filter(([, price]) => price !== null);
+  return priced.length > 0 ? { tariff: Object.fromEntries(priced) } : {};
+}
+
+type Shares<N extends number> = Readonly<Record<string, N>>;
+
+function rebaseFactors<N extends number>(
+  previous: Shares<N> = {},
+  current: Shares<N> = {},
+  scheduled: Shares<N> = {},
+  absent: Shares<number> = {},
+): Shares<N> {
+  const names = new Set([...Object.keys(current), ...Object.keys(scheduled)]);
+  const shares = [...names].map(
+    (name) =>
+      [
+        name,
+        (scheduled[name] ?? absent[name]) === (previous[name] ?? absent[name])
+          ? current[name]
+          : scheduled[name],
+      ] as const,
+  );
+  return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));
+}
+
+/** Prices as they apply to one user. */
+export interface UserPrices extends Omit<PriceProfile, "next" | "groups"> {
+  /** The user's group whose price factor applies. */
+  readonly group?: { readonly name: string; readonly permille: number };
+}
+
+/** Prices for a user in these groups at this time. */
+export function pricesFor(profile: PriceProfile, at: number, groups: readonly string[] = []): UserPrices {
+  const { groups: shares = {}, ...prices } = pricesAt(profile, at);
+  const userGroups = new Set(groups.map(foldForSearch));
+  const [group] = Object.entries(shares)
+    .flatMap(([name, permille]) => (userGroups.has(foldForSearch(name)) ? [{ name, permille }] : []))
+    .sort((a, b) => a.permille - b.permille);
+  return group ? { ...prices, group } : prices;
+}
+
+/** Price of a side of A4, and of its sheet. */
+export function sidePrices({
+  mono,
+  color,
+  sheet = zero,
+  group,
+}: UserPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
+  const permille = group?.permille ?? 1000;
+  return {
+    mono: applyPermille(mono, permille),
+    color: applyPermille(color, permille),
+    sheet: applyPermille(sheet, permille),
+  };
+}
+
+export interface PriceLine extends SidePrice {
+  readonly color: boolean;
+  readonly impressions: number;
+  /** Set if this price line charges for paper instead of printed sides. Holds the number of sheets. */
+  readonly sheets?: number;
+  /** With `sheets`: the line is the surcharge for this paper type. */
+  readonly paperType?: string;
+  /** Set on a line for finishing: the number of finished copies. */
+  readonly finished?: number;
+  /** With `finished`: the kind of finish. Absent for staples or holes at the common `finishing` price. */
+  readonly finish?: FinishKind;
+  /**
+   * Set on a line for a group's discount or surcharge: `unitPrice` is the sum of the other lines, and
+   * `permille` the group's factor.
+   */
+  readonly group?: string;
+  /** Set on the line that takes off what a quota offers: the number of offered sides. */
+  readonly offered?: number;
+  readonly amount: Money;
+}
+
+export interface Quote {
+  readonly lines: readonly PriceLine[];
+  readonly total: Money;
+  readonly impressions: number;
+  readonly impressionsColor: number;
+  readonly sheets: number;
+  /** What quotas offer of the job. `total` is then what remains to be paid. */
+  readonly offered?: Offer;
+  /** The budget that pays `total`, or the establishment. Absent if the user pays. */
+  readonly purse?: SharedPurse;
+  /** What the print rules changed; absent if no rule applied. */
+  readonly ruled?: RuledQuote;
+  /** Money and paper saved, by cause; absent if there were no savings. */
+  readonly savings?: Savings;
+  /** Set if the printer gets the file unconverted, as the client's printer driver wrote it. */
+  readonly original?: true;
+  /** Driver options that the conversion loses. */
+  readonly lost?: readonly DriverOption[];
+  /** What becomes of the pages that print on paper of another size. */
+  readonly resized?: readonly SizeChange[];
+  /** Set if the job prints only for somebody who has seen `resized`. */
+  readonly asksSize?: true;
+  /** A cheaper printer about which the owner could not be asked. They are told once the job has printed. */
+  readonly missed?: Suggestion;
+}
+
+/** A printer by its display name, and how much less the job costs there. */
+export interface Suggestion {
+  readonly name: string;
+  readonly saved: Money;
+}
+
+/** A change that a print rule makes to a job's print options. */
+export type RuledChange = "black" | "two-sided" | "confidential" | "watermark";
+
+/** The effect of the site's print rules on a print. */
+export interface RuledQuote {
+  /** Ids of the rules that had an effect, in order. */
+  readonly rules: readonly string[];
+  readonly becomes: readonly RuledChange[];
+  /** Set if the user must confirm the print. Holds the rule author's message, which may be empty. */
+  readonly asks?: string;
+  /** All who must approve the print. */
+  readonly approvers?: readonly Approver[];
+  /** The activity to which a rule charges the print. */
+  readonly activity?: string;
+  /** A cheaper printer. */
+  readonly suggested?: PrinterName;
+  readonly watermark?: Watermark;
+}
+
+/** Prices a whole document with all its copies, as this ticket prints it. */
+export function quoteDocument(document: PackedFacts, ticket: Ticket, profile: UserPrices): Quote {
+  const facts = toBilledFacts(document, ticket);
+  if (ticket.resumeAt) return quoteFirstImpressions(facts, ticket, profile, countSides(facts, ticket));
+  const sides = impressionsInCopy(facts, ticket);
+  const copies = copiesOf(facts, ticket);
+  const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
+  const paper = paperOf(facts, ticket, copies * sheetsOf(facts, ticket, sides), copies);
+  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
+}
+
+/** Some sides of a job, with their sheets and the number of copies that they make up in full. */
+export interface PrintedPart {
+  readonly sides: Tally;
+  readonly sheets: number;
+  readonly finished: number;
+}
+
+/** Prices some sides of a document. `facts` are those that are billed (`toBilledFacts`). */
+export const quotePrintedPart = (
+  facts: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  { sides, sheets, finished }: PrintedPart,
+): Quote =>
+  buildQuote(sides, paperOf(facts, ticket, sheets, finished), profile, isChargedAsDuplex(facts, ticket));
+
+/** Prices pages made at a copier. Paper is not charged separately, because copiers do not report sheets. */
+export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: UserPrices): Quote {
+  const {
+    copier = {},
+    mono,
+    color,
+    sheet: _sheet,
+    finishing: _finishing,
+    largeFormat: _largeFormat,
+    tariff = {},
+    ...prices
+  } = profile;
+  const each = service === "copy" ? zero : (copier[service] ?? zero);
+  const own =
+    service === "copy"
+      ? { mono: copier.mono ?? mono, color: copier.color ?? color }
+      : { mono: each, color: each };
+  const sheets = service === "copy" ? sumBy(sides, ({ count }) => count) : 0;
+  // The tariff holds only for copies that cost the same as prints. A price of their own has the sizes' factors.
+  const asPrints = Object.entries(tariff).filter(
+    ([key]) => service === "copy" && copier[key.includes(".color") ? "color" : "mono"] === undefined,
+  );
+  const copyPrices = { ...prices, ...own, tariff: Object.fromEntries(asPrints) };
+  return buildQuote(sides, { sheets, finished: 0, finishes: [] }, copyPrices, false);
+}
+
+/** Whether two-sided prices apply. They do not for a single side, whatever the ticket says. */
+const isChargedAsDuplex = (facts: PackedFacts, ticket: Ticket): boolean =>
+  sidesOf(facts, ticket) !== "one-sided" && impressionsInCopy(facts, ticket) > 1;
+
+const sheetsOf = (facts: PackedFacts, ticket: Ticket, sides: number): number =>
+  sidesOf(facts, ticket) === "one-sided" ? sides : Math.ceil(sides / 2);
+
+/**
+ * Describes the paper and finishes to charge for. A single sheet cannot be stapled or bound, so that is not
+ * charged.
+ */
+function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies: number): Paper {
+  const sheetsInCopy = sheetsOf(facts, ticket, impressionsInCopy(facts, ticket));
+  const finishes = finishesOf(ticket)
+    .map(kindOfFinish)
+    .filter((kind) => sheetsInCopy >= (kind === "staple" || kind === "bind" ? 2 : 1));
+  return { sheets, finished: wholeCopies, finishes, ...defined({ paperType: ticket.paperType }) };
+}
+
+/**
+ * Prices the first `k` impressions in output order. A duplex sheet counts once, and an incomplete copy is not
+ * charged for finishing.
+ */
+export function quoteFirstImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
+  const order = outputOrderOf(facts, ticket);
+  return quotePrintedPart(facts, ticket, profile, {
+    sides: tallyFirstSides(facts, ticket, k),
+    sheets: countSheetsOut(order, k),
+    finished: k === 0 ? 0 : countTimesOut(order, order.sidesInCopy - 1, k),
+  });
+}
+
+/** Prices the `k` cheapest impressions, for a job that stopped when the printer's output order is unknown. */
+export function quoteCheapestImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
+  const order = outputOrderOf(facts, ticket);
+  const all = countSides(facts, ticket);
+  if (k === all) return quoteFirstImpressions(facts, ticket, profile, k);
+  const isDuplex = isChargedAsDuplex(facts, ticket);
+  const costOf = (side: Impression): number => costOfRate(priceSide(side, profile, isDuplex));
+  const cheapestFirst = tallyFirstSides(facts, ticket, all).toSorted((a, b) => costOf(a) - costOf(b));
+  let left = k;
+  let counts: Tally = [];
+  for (const impression of cheapestFirst) {
+    const taken = Math.min(left, impression.count);
+    counts = addToTally(counts, [impression], taken);
+    left -= taken;
+  }
+  // Charge finishing only for the copies that are certainly complete. In the worst case, each unprinted side
+  // is missing from a different copy.
+  const whole = Math.max(0, countTimesOut(order, order.sidesInCopy - 1, all) - (all - k));
+  const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
+  return buildQuote(counts, paper, profile, isDuplex);
+}
+
+const noImpressions = { color: false, size: "other", impressions: 0 } as const;
+const sumOf = (lines: readonly PriceLine[]): Money => money(totalAmount(lines));
+
+interface Paper {
+  readonly sheets: number;
+  readonly paperType?: string;
+  /** Complete copies, each of which gets the `finishes`. */
+  readonly finished: number;
+  readonly finishes: readonly FinishKind[];
+}
+
+/**
+ * The kinds of finish that the common price `finishing` covers. Booklets are among them because they are
+ * stapled in the fold.
+ */
+const stapledOrPunched: readonly FinishKind[] = ["staple", "punch", "booklet"];
+
+/** Builds the price lines for sheets, paper type and finishes, omitting those that are free. */
+function buildPaperLines(
+  { sheets, paperType, finished, finishes }: Paper,
+  prices: UserPrices,
+): readonly PriceLine[] {
+  const line = (
+    unitPrice: Money | undefined,
+    count: number,
+    subject: Partial<PriceLine>,
+  ): readonly PriceLine[] =>
+    unitPrice && count > 0
+      ? [
+          {
+            ...noImpressions,
+            unitPrice,
+            permille: 1000,
+            ...subject,
+            amount: applyPermille(unitPrice, 1000 * count),
+          },
+        ]
+      : [];
+  const { paperTypes = {} } = prices;
+  const hasCommonPrice = finishes.some(
+    (kind) => stapledOrPunched.includes(kind) && prices.finishes?.[kind] === undefined,
+  );
+  return [
+    ...line(prices.sheet, sheets, { sheets }),
+    ...(paperType !== undefined && Object.hasOwn(paperTypes, paperType)
+      ? line(paperTypes[paperType], sheets, { sheets, paperType })
+      : []),
+    ...(hasCommonPrice ? line(prices.finishing, finished, { finished }) : []),
+    ...finishes.flatMap((finish) => line(prices.finishes?.[finish], finished, { finished, finish })),
+  ];
+}
+
+function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides: boolean): Quote {
+  const lines = counts
+    .filter((entry) => entry.count > 0)
+    .map((entry): PriceLine => {
+      const side = priceSide(entry, profile, bothSides);
+      return {
+        color: entry.color,
+        impressions: entry.count,
+        ...side,
+        amount: applyPermille(side.unitPrice, 1000 * entry.count, side.permille, side.duplex ?? 1000),
+      };
+    });
+  lines.push(...buildPaperLines(paper, profile));
+  const subtotal = sumOf(lines);
+  const { group } = profile;
+  if (group && group.permille !== 1000 && subtotal > 0) {
+    const amount = money(applyPermille(subtotal, group.permille) - subtotal);
+    lines.push({
+      ...noImpressions,
+      unitPrice: subtotal,
+      permille: group.permille,
+      group: group.name,
+      amount,
+    });
+  }
+  return {
+    lines,
+    total: sumOf(lines),
+    impressions: sumBy(lines, (line) => line.impressions),
+    impressionsColor: sumBy(lines, (line) => (line.color ? line.impressions : 0)),
+    sheets: paper.sheets,
+  };
+}

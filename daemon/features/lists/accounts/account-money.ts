@@ -1,0 +1,77 @@
+// Plans what becomes of a shared account's balance: a budget that pays or, while some box of the cluster is too
+// old for budgets, a quota. Pure.
+
+import type { Span } from "#domain/calendar.ts";
+import { defined } from "#domain/defined.ts";
+import type { BudgetStanding } from "#domain/limits/budget.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import { money } from "#domain/money/money.ts";
+import type { UnitStep } from "../undo-records.ts";
+import type { AccountProblem, AccountUnit, SharedAccount } from "./shared-accounts.ts";
+
+export interface ExistingMoney {
+  readonly kind: AccountUnit;
+  /** The period at which a budget is filled up to its imported balance again. */
+  readonly span?: Span | undefined;
+  readonly zone: string;
+  /** Quotas by the name of their owner. */
+  readonly quotas: ReadonlyMap<string, Quota>;
+  /** Absent below the feature level of budgets. */
+  readonly budgetOf: ((name: string) => BudgetStanding | undefined) | undefined;
+}
+
+export interface MoneyPlan extends Pick<UnitStep, "budget" | "quota"> {
+  /** The listed balance if the account has just that here, what the account has here, and what the import adds. */
+  readonly already: number;
+  readonly before: number;
+  readonly added: number;
+  readonly remark?: AccountProblem;
+}
+
+/** An existing budget or quota of money stays, so that a file can be imported twice. */
+export function planMoney(account: SharedAccount, name: string, existing: ExistingMoney): MoneyPlan {
+  const { credit, limited, hasMoney } = account;
+  const { span, zone, quotas, budgetOf } = existing;
+  if (!budgetOf) return planQuota(account, name, existing);
+  const balance = budgetOf(name)?.balance;
+  const capped = quotas.get(name)?.limits.amount;
+  const kept = { already: 0, before: balance ?? capped ?? 0, added: 0 };
+  const amount = money(Math.max(0, credit));
+  if (!hasMoney) return kept;
+  if (balance === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
+  if (balance !== undefined) return { ...kept, remark: "kept-budget" };
+  if (capped !== undefined) return { ...kept, remark: "kept-quota" };
+  const refill =
+    span && limited && amount > 0 ? ({ way: "fill-up", amount, span, zone } as const) : undefined;
+  return {
+    ...kept,
+    added: amount,
+    budget: { amount, ...defined({ refill }), ...(limited ? {} : { unlimited: true }) },
+    ...remarkOnDebt(credit),
+  };
+}
+
+const remarkOnDebt = (credit: number): Pick<MoneyPlan, "remark"> => (credit < 0 ? { remark: "debt" } : {});
+
+function planQuota(
+  { limited, credit }: SharedAccount,
+  name: string,
+  { kind, span = "year", zone, quotas }: ExistingMoney,
+): MoneyPlan {
+  const before = quotas.get(name);
+  const capped = before?.limits.amount;
+  const amount = Math.max(0, credit);
+  const kept = { already: 0, before: capped ?? 0, added: 0 };
+  if (!limited) return credit === 0 ? kept : { ...kept, remark: "no-limit" };
+  if (capped === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
+  if (capped !== undefined) return { ...kept, remark: "kept-budget" };
+  const after: Quota = {
+    owner: { kind, name },
+    limits: { ...before?.limits, amount },
+    span: before?.span ?? span,
+    zone,
+    now: true,
+    ...defined({ sheets: before?.sheets }),
+  };
+  return { ...kept, added: amount, quota: { after, ...defined({ before }) }, ...remarkOnDebt(credit) };
+}

@@ -1,0 +1,72 @@
+// Undoes the departments, activities and budgets created by an import.
+import type { Accounting } from "#accounting.ts";
+import type { CommandId } from "#domain/ids.ts";
+import type { BudgetStanding } from "#domain/limits/budget.ts";
+import { type BudgetOwner, namesBudget } from "#domain/limits/purse.ts";
+import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { UnitStep } from "../undo-records.ts";
+
+type StateAccess = Pick<Accounting, "query" | "execute">;
+
+/**
+ * Undoes the import of one department or activity. Returns false if the department or activity must stay,
+ * because it has gained members, prints or a different budget since the import. Returns undefined if the
+ * import stopped before creating or changing it.
+ */
+export async function undoUnitStep(
+  accounting: StateAccess,
+  { kind, name, isNew, budget, quota }: UnitStep,
+  by: Actor,
+  importId: string,
+): Promise<boolean | undefined> {
+  const found = accounting.query({ name: "unit", kind, unit: name });
+  const owner = quota?.after.owner;
+  const currentQuota =
+    owner &&
+    accounting
+      .query({ name: "quotas" })
+      .find((each) => each.owner.kind === owner.kind && each.owner.name === owner.name);
+  const wasBudgetSet =
+    quota !== undefined && currentQuota !== undefined && currentQuota.version !== quota.before?.version;
+  const wasCreated = isNew && found?.unit.version !== undefined;
+  const opened = budget && accounting.query({ name: "budget", owner: { kind, name } as BudgetOwner });
+  if (!wasBudgetSet && !wasCreated && !opened) return undefined;
+  if (wasCreated && (found.members > 0 || found.unit.version !== 1)) return false;
+  if (opened && !(await removeImportedBudget(accounting, opened, budget, { by, importId }))) return false;
+  if (wasBudgetSet) {
+    const isUsed = accounting
+      .query({ name: "quota-lines", owner: currentQuota.owner })
+      .some(({ unit, used }) => unit === "amount" && used > 0);
+    if (isUsed || currentQuota.limits.amount !== quota.after.limits.amount) return false;
+    const { version: _version, ...before } = quota.before ?? { ...quota.after, limits: {} };
+    if (isRefusal(await accounting.execute({ name: "set-quota", by, quota: { ...before, now: true } })))
+      return false;
+  }
+  return !wasCreated || !isRefusal(await accounting.execute({ name: "remove-unit", by, kind, unit: name }));
+}
+
+/** Takes the imported balance back and removes the budget. One that was charged, changed or set as a payer stays. */
+async function removeImportedBudget(
+  accounting: StateAccess,
+  { budget, account, balance, reserved }: BudgetStanding,
+  { amount, refill }: NonNullable<UnitStep["budget"]>,
+  { by, importId }: { readonly by: Actor; readonly importId: string },
+): Promise<boolean> {
+  const { owner, version } = budget;
+  const isPayer = accounting.query({ name: "payers" }).some((each) => namesBudget(each, owner));
+  // Opening a budget with a refill sets its terms twice.
+  if (balance !== amount || reserved > 0 || version !== (refill ? 2 : 1) || isPayer) return false;
+  const id = `import.${importId}.undo.${account}` as CommandId;
+  const takeBack = {
+    name: "allocate-budget",
+    id,
+    by,
+    owner,
+    amount: money(-amount),
+    reason: "import undone",
+  } as const;
+  if (amount > 0 && isRefusal(await accounting.execute(takeBack))) return false;
+  return !isRefusal(await accounting.execute({ name: "remove-budget", by, owner }));
+}

@@ -1,0 +1,29 @@
+// Reads the number of pages that a text document had in its author's program.
+import { readEntryText } from "#printing/documents/office-archive.ts";
+import { openCompoundFile } from "./compound-file.ts";
+
+/** Undefined if the file states no number. Spreadsheets and slides never do. */
+export function readStatedPages(bytes: Uint8Array): number | undefined {
+  const file = openCompoundFile(bytes);
+  if (file)
+    return file.names.includes("WordDocument")
+      ? readPageProperty(file.read("\x05SummaryInformation", 64 * 1024))
+      : undefined;
+  const [, count] =
+    /<(?:\w+:)?Pages>(\d+)/.exec(readEntryText(bytes, "docProps/app.xml")) ??
+    /\bmeta:page-count="(\d+)/.exec(readEntryText(bytes, "meta.xml")) ??
+    /^\{\\rtf.*?\\nofpages(\d+)/s.exec(Buffer.from(bytes.subarray(0, 1024 * 1024)).toString("latin1")) ??
+    [];
+  return Number(count) || undefined;
+}
+
+/** Finds PIDSI_PAGECOUNT in the stream's first property set ([MS-OLEPS] §2.20, §2.21). */
+function readPageProperty(stream: Buffer): number | undefined {
+  const pageCount = 14;
+  const numberAt = (at: number): number => (at + 4 <= stream.length ? stream.readUInt32LE(at) : 0);
+  const set = numberAt(44);
+  const end = Math.min(stream.length, set + 8 + 8 * numberAt(set + 4));
+  for (let at = set + 8; at < end; at += 8)
+    if (numberAt(at) === pageCount) return numberAt(set + numberAt(at + 4) + 4) || undefined;
+  return undefined;
+}

@@ -1,0 +1,164 @@
+// Joins the JPEG strips of a TIFF page (compression 7, TIFF Technical Note 2) into one JPEG without decoding
+// them, so that a colour scan does not grow. Each strip becomes a restart interval (ITU T.81 §B.2.4.4).
+import type { ByteSource } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
+import { firstTagValue, type TiffPage, tiffTags } from "./tiff-pages.ts";
+
+const jpegCompression = 7;
+/** Maps TIFF's PhotometricInterpretation to the samples per pixel and Adobe's colour transform code. */
+const colorLayouts: Readonly<Record<number, readonly [samples: number, transform: number]>> = {
+  1: [1, 0],
+  2: [3, 0],
+  6: [3, 1],
+};
+
+const quantization = 0xdb;
+const huffman = 0xc4;
+const restart = 0xdd;
+const scan = 0xda;
+/** Markers of the sequential Huffman-coded frame types, in which a strip has a single scan. */
+const baseline = 0xc0;
+const extended = 0xc1;
+
+const maxRestartInterval = 65_535;
+
+/** Bits per sample. Hardly any reader supports 12-bit JPEG. */
+const supportedBits = 8;
+
+interface Strip {
+  /** The strip's quantisation and Huffman table segments. */
+  readonly tables: Buffer;
+  readonly frame: Buffer;
+  /** The scan's header and its data, up to the end of the image. */
+  readonly header: Buffer;
+  readonly data: Buffer;
+}
+
+/**
+ * Joins the strips of a page into one JPEG. Returns undefined if that is impossible and the page must be
+ * decoded.
+ */
+export function joinJpegStrips(page: TiffPage, document: ByteSource): Uint8Array | undefined {
+  const [samples, transform] = colorLayouts[firstTagValue(page, tiffTags.photometric, 0)] ?? [0, 0];
+  if (
+    firstTagValue(page, tiffTags.compression, 1) !== jpegCompression ||
+    firstTagValue(page, tiffTags.samples, 1) !== samples ||
+    firstTagValue(page, tiffTags.planes, 1) !== 1
+  )
+    return undefined;
+  const offsets = page.numbers(tiffTags.stripOffsets);
+  const lengths = page.numbers(tiffTags.stripBytes);
+  if (offsets.length === 0 || offsets.length !== lengths.length) return undefined;
+
+  const strips: Strip[] = [];
+  for (const [i, offset] of offsets.entries()) {
+    const strip = readStrip(Buffer.from(document.slice(offset, offset + (lengths[i] ?? 0))));
+    const [firstStrip = strip] = strips;
+    // All strips must have the same tables, because a printer reads them only once.
+    if (
+      !strip ||
+      !firstStrip?.tables.equals(strip.tables) ||
+      !firstStrip.header.equals(strip.header) ||
+      !isSameFrame(firstStrip.frame, strip.frame)
+    )
+      return undefined;
+    strips.push(strip);
+  }
+  const [firstStrip] = strips;
+  if (!firstStrip) return undefined;
+
+  const width = firstTagValue(page, tiffTags.width, 0);
+  const height = firstTagValue(page, tiffTags.height, 0);
+  const rows = Math.min(height, firstTagValue(page, tiffTags.rowsPerStrip, height));
+  const interval = restartIntervalOf(firstStrip.frame, width, rows);
+  if (strips.length !== Math.ceil(height / rows) || firstStrip.frame.readUInt16BE(7) !== width)
+    return undefined;
+  if (strips.length > 1 && (interval === undefined || interval > maxRestartInterval)) return undefined;
+  const frame = Buffer.from(firstStrip.frame);
+  frame.writeUInt16BE(height, 5);
+  return Buffer.concat([
+    Buffer.from([0xff, 0xd8]),
+    Buffer.from([0xff, 0xee, 0, 14, ...Buffer.from("Adobe"), 0, 100, 0, 0, 0, 0, transform]),
+    extractTables(Buffer.from(page.bytes(tiffTags.jpegTables))),
+    firstStrip.tables,
+    frame,
+    strips.length > 1
+      ? Buffer.from([0xff, restart, 0, 4, (interval ?? 0) >> 8, (interval ?? 0) & 255])
+      : Buffer.alloc(0),
+    firstStrip.header,
+    ...strips.flatMap(({ data }, i) =>
+      i === 0 ? [data] : [Buffer.from([0xff, 0xd0 + ((i - 1) % 8)]), data],
+    ),
+    Buffer.from([0xff, 0xd9]),
+  ]);
+}
+
+/** Compares two frame headers except for the height, because the last strip has fewer rows. */
+const isSameFrame = (frame: Buffer, other: Buffer): boolean =>
+  frame.subarray(0, 5).equals(other.subarray(0, 5)) && frame.subarray(7).equals(other.subarray(7));
+
+/** The number of minimum coded units (MCUs) in a strip; undefined if a strip ends in the middle of one. */
+function restartIntervalOf(frame: Buffer, width: number, rows: number): number | undefined {
+  const factors = Array.from({ length: frame[9] ?? 0 }, (_, i) => frame[11 + i * 3] ?? 0x11);
+  // A single component is coded block by block, whatever its factors say (T.81 §A.2.2).
+  const [across, down] =
+    factors.length === 1
+      ? [8, 8]
+      : [
+          Math.max(...factors.map((each) => each >> 4)) * 8,
+          Math.max(...factors.map((each) => each & 15)) * 8,
+        ];
+  return rows % down === 0 ? Math.ceil(width / across) * (rows / down) : undefined;
+}
+
+function* segmentsOf(
+  jpeg: Buffer,
+): Generator<{ readonly marker: number; readonly segment: Buffer; readonly end: number }> {
+  if (jpeg.length < 4 || jpeg.readUInt16BE(0) !== 0xffd8) return;
+  for (let at = 2; at + 4 <= jpeg.length && jpeg[at] === 0xff; ) {
+    const marker = jpeg[at + 1] ?? 0;
+    if (marker === 0xff) {
+      at += 1; // fill byte
+      continue;
+    }
+    if (marker === 0xd9) return;
+    const end = at + 2 + jpeg.readUInt16BE(at + 2);
+    yield { marker, segment: jpeg.subarray(at, end), end };
+    at = end;
+  }
+}
+
+const extractTables = (jpeg: Buffer): Buffer =>
+  Buffer.concat(
+    [...segmentsOf(jpeg)]
+      .filter(({ marker }) => marker === quantization || marker === huffman)
+      .map(({ segment }) => segment),
+  );
+
+function readStrip(jpeg: Buffer): Strip | undefined {
+  const found: Buffer[] = [];
+  let frame: Buffer | undefined;
+  for (const { marker, segment, end } of segmentsOf(jpeg)) {
+    if (marker === quantization || marker === huffman) found.push(segment);
+    else if (marker === baseline || marker === extended) frame = segment;
+    else if (marker === restart && segment.readUInt16BE(4) !== 0)
+      return undefined; // the strip has its own restart intervals
+    else if (marker === scan) {
+      const last = endOfScan(jpeg, end);
+      const isWhole =
+        frame !== undefined && frame.length >= 11 && frame[4] === supportedBits && segment[4] === frame[9];
+      return isWhole && frame && last !== undefined
+        ? { tables: Buffer.concat(found), frame, header: segment, data: jpeg.subarray(end, last) }
+        : undefined;
+    }
+  }
+  return undefined;
+}
+
+/** Finds the end of a scan's data; undefined if another scan follows. */
+function endOfScan(jpeg: Buffer, from: number): number | undefined {
+  for (let at = jpeg.indexOf(0xff, from); at >= 0 && at + 1 < jpeg.length; at = jpeg.indexOf(0xff, at + 1)) {
+    const marker = jpeg[at + 1] ?? 0;
+    if (marker !== 0 && marker !== 0xff) return marker === 0xd9 ? at : undefined;
+  }
+  return jpeg.length; // some programs omit the end-of-image marker
+}

@@ -1,0 +1,62 @@
+// Uses fontconfig to find installed fonts that contain a given character.
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { buildConfinedCommand, type Sandbox } from "#runtime/sandbox.ts";
+
+export interface FontFile {
+  readonly path: string;
+  /** Index of the font in a file with several. */
+  readonly index: number;
+}
+
+/**
+ * Resource limits for fontconfig's `fc-list` program. They assume that fontconfig's caches already exist,
+ * because rebuilding the caches for hundreds of fonts takes seconds.
+ */
+const limits = { addressBytes: 512 * 1024 * 1024, cpuSeconds: 10, fileBytes: 1024 * 1024, openFiles: 256 };
+
+/** Linux's font folders. An inspector process may not read fonts from anywhere else. */
+export const fontFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"] as const;
+
+/**
+ * The font of watermarks, and the first fallback for text. It comes in the same package as the text font
+ * and adds Hebrew and many symbols.
+ */
+export const sansFont = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
+
+/** Yields the fonts that may contain a character, best first. */
+export function* findFontsFor(sandbox: Sandbox, codePoint: number, language: string): Generator<FontFile> {
+  if (existsSync(sansFont)) yield { path: sansFont, index: 0 };
+  yield* queryFontconfig(sandbox, codePoint, language);
+}
+
+/**
+ * Lists the regular-style fonts that contain a character, those for `language` first. Empty if fontconfig is
+ * not installed.
+ */
+function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string): readonly FontFile[] {
+  const listFonts = (pattern: string): FontFile[] => {
+    const [command = "", ...args] = buildConfinedCommand(
+      sandbox,
+      "fc-list",
+      ["-f", "%{file}\t%{index}\t%{style}\n", pattern],
+      { limits, nested: true },
+    );
+    return execFileSync(command, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
+      .split("\n")
+      .map((line) => line.split("\t"))
+      .filter(
+        ([path = "", , style = ""]) =>
+          fontFolders.some((folder) => path.startsWith(folder)) &&
+          /^(?:Regular|Book|Roman|Medium|Normal)?(?:,|$)/i.test(style),
+      )
+      .map(([path = "", index]) => ({ path, index: Number(index) & 0xffff }))
+      .toSorted((a, b) => a.path.localeCompare(b.path));
+  };
+  try {
+    const charsetPattern = `:charset=${codePoint.toString(16)}`;
+    return [...listFonts(`${charsetPattern}:lang=${language}`), ...listFonts(charsetPattern)];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,276 @@
+// Watches one job at a raw (port 9100) printer through its unsolicited PJL messages and, once the document is
+// sent, its page counter. Reconnects if the connection is lost.
+import { defined } from "#domain/defined.ts";
+import type { FinalState } from "#domain/jobs/charges/page-count-evidence.ts";
+import { isFault } from "#runtime/faults.ts";
+import type { PrintOrder, Progress } from "../driver-interface.ts";
+import { NestedJobs } from "../pjl/nested-jobs.ts";
+import { buildJobTrailer, buildStatusSubscription } from "../pjl/pjl.ts";
+import {
+  applyPjlMessage,
+  countPjlImpressions,
+  emptyPjlReport,
+  type PjlJobReport,
+} from "../pjl/pjl-evidence.ts";
+import type { PjlMessage } from "../pjl/pjl-messages.ts";
+import type { RawConnection } from "./raw-connection.ts";
+import { pjlResponseTimeoutMs, type RawPrinterPort } from "./raw-port.ts";
+
+const tickMs = 500;
+const fastPollMs = 2_000;
+const refreshIntervalMs = 10_000;
+/** A printer that accepts no bytes for this long counts as stopped. */
+const stallMs = 10_000;
+/**
+ * A PJL printer sends a status every 10 s. If it is silent this long after the document was sent, a new
+ * connection is opened.
+ */
+const silentMs = 45_000;
+/**
+ * A job counts as finished once the printer has been idle this long and its page counter has not changed. No
+ * printer was seen to pause longer than this between two pages.
+ */
+const idleMs = 8_000;
+/** Counters lag the end of a job by up to a page's time. */
+const lagMs = 5_000;
+/**
+ * Cancelling at the end of a page takes a few seconds. If it is not confirmed within this time, the outcome
+ * is `unknown` and listed for review.
+ */
+const cancelTimeoutMs = 30_000;
+/**
+ * How long to wait for a printer without PJL to close the connection. Most do once they have read everything;
+ * some never do.
+ */
+const lingerMs = 90_000;
+
+export class RawJob {
+  readonly #line: RawPrinterPort;
+  /**
+   * The identifier put into the job's name, by which the printer's messages about this job are recognised.
+   */
+  readonly token: string;
+  readonly #progress: (progress: Progress) => void;
+  /** The connection on which the document is sent. */
+  readonly #documentConnection: RawConnection | undefined;
+  wire: RawConnection | undefined;
+  report: PjlJobReport = emptyPjlReport;
+  /** `any`: at least one byte of the document was sent. `all`: nothing more will be sent, as of `allAt`. */
+  sent = { any: false, all: false, allAt: 0 };
+  /** True if sending stopped before the end of the document. */
+  cut = false;
+  /**
+   * Set if the document is an unchanged file from a client's printer driver, which contains its own printer
+   * commands.
+   */
+  original: PrintOrder["original"];
+  readonly #nested: NestedJobs;
+
+  constructor(
+    line: RawPrinterPort,
+    token: string,
+    progress: (progress: Progress) => void,
+    wire?: RawConnection,
+  ) {
+    this.#line = line;
+    this.token = token;
+    this.#nested = new NestedJobs(token);
+    this.#progress = progress;
+    this.#documentConnection = wire;
+    this.wire = wire;
+  }
+
+  /** Records the printer's page counter and state from the messages received before the document is sent. */
+  begin(messages: readonly PjlMessage[]): void {
+    const { counter, condition } = messages.reduce(
+      (report, message) => applyPjlMessage(report, message, this.token),
+      emptyPjlReport,
+    );
+    this.report = {
+      ...emptyPjlReport,
+      ...(counter === undefined ? {} : { before: counter, counter }),
+      ...(condition ? { condition } : {}),
+    };
+  }
+
+  /**
+   * Reconnects to watch a job whose document is no longer being sent, as after a restart. Returns false if
+   * the printer does not report its counter.
+   */
+  async resume(signal: AbortSignal): Promise<boolean> {
+    const wire = await this.#line.open(signal);
+    this.wire = wire;
+    wire.send(buildStatusSubscription()).catch(() => undefined);
+    const messages = await this.#line.readResponse(
+      wire,
+      this.#line.sendQuery(wire, "STATUS", "PAGECOUNT"),
+      pjlResponseTimeoutMs,
+      signal,
+    );
+    for (const message of messages ?? []) this.report = applyPjlMessage(this.report, message, this.token);
+    this.markAllSent();
+    return this.report.counter !== undefined;
+  }
+
+  /**
+   * Watches a job until it ends, for a document that was sent over another protocol rather than this raw
+   * connection. If the signal aborts, it waits only as long as a cancellation takes. Returns undefined if the
+   * printer does not report on the job.
+   */
+  async follow(signal: AbortSignal): Promise<FinalState | undefined> {
+    const { clock } = this.#line;
+    try {
+      if (!(await this.resume(clock.timeout(cancelTimeoutMs)))) return undefined;
+    } catch (error) {
+      if (isFault(error, "printer-failed")) return undefined;
+      throw error;
+    }
+    return (await this.watch(signal)) ?? (await this.watch(clock.timeout(cancelTimeoutMs))) ?? "unknown";
+  }
+
+  /**
+   * Stops the job at the point that sending has reached, and waits to learn what was printed. If the whole
+   * document was already sent, this can only wait for the job to end.
+   */
+  async giveUp(byPerson: boolean): Promise<FinalState> {
+    this.cut = !this.sent.all;
+    if (this.cut) {
+      this.wire?.send(buildJobTrailer(this.token)).catch(() => undefined);
+      this.markAllSent();
+    }
+    const final = (await this.watch(this.#line.clock.timeout(cancelTimeoutMs))) ?? "unknown";
+    if (!this.cut || final === "unknown") return final;
+    return byPerson ? "canceled" : "aborted";
+  }
+
+  markAllSent(): void {
+    this.sent = { any: true, all: true, allAt: this.#line.clock.monotonic() };
+    // Half-close the connection, because a printer without PJL has no other way to know that the document is
+    // complete.
+    if (this.wire?.receivedAt === undefined && !this.#line.talks) this.wire?.finish(2 * lingerMs);
+  }
+
+  /**
+   * Watches until the job ends. Returns undefined if the signal aborted, and `unknown` if the printer was
+   * unreachable for `lostAfterMs`.
+   */
+  async watch(signal: AbortSignal, lostAfterMs = Number.POSITIVE_INFINITY): Promise<FinalState | undefined> {
+    const { clock } = this.#line;
+    let movedAt = clock.monotonic();
+    let polledAt = Number.NEGATIVE_INFINITY;
+    let answers = this.report.answers;
+    let lostAt: number | undefined;
+    while (!signal.aborted) {
+      const now = clock.monotonic();
+      const { wire } = this;
+      if (wire === undefined) {
+        lostAt ??= now;
+        if (now - lostAt > lostAfterMs) return "unknown";
+        if (await this.#reopen(signal)) {
+          lostAt = undefined;
+          polledAt = Number.NEGATIVE_INFINITY;
+        }
+        continue;
+      }
+      if (this.#applyMessages(wire)) movedAt = now;
+      const final = this.#finalState(wire, now, movedAt);
+      if (final !== undefined) return final;
+      if (this.#isLost(wire, now)) {
+        // Leave the first connection open if it is merely silent, because it may still be delivering the
+        // document.
+        if (wire !== this.#documentConnection || wire.state !== "open" || this.#line.isSole) wire.finish();
+        this.wire = undefined;
+        continue;
+      }
+      // Poll less often while the printer reports its pages unsolicited.
+      const shouldPollFast =
+        this.report.answers > answers && (this.report.end !== undefined || !this.report.page);
+      if (
+        this.sent.all &&
+        wire.receivedAt !== undefined &&
+        now - polledAt > (shouldPollFast ? fastPollMs : refreshIntervalMs)
+      ) {
+        polledAt = now;
+        answers = this.report.answers;
+        this.#line.sendQuery(wire, "STATUS", "PAGECOUNT");
+      }
+      this.#reportProgress(this.#currentProgress(wire, now));
+      await wire.waitForMessage(tickMs, signal);
+    }
+    return undefined;
+  }
+
+  /** Closes the connections. They are reset if the document is incomplete, so that no more of it arrives. */
+  close(): void {
+    for (const wire of new Set([this.#documentConnection, this.wire])) {
+      if (this.cut || !this.sent.all) wire?.drop();
+      else wire?.finish();
+    }
+  }
+
+  /** Applies the printer's new messages, and says whether the job's state changed. */
+  #applyMessages(wire: RawConnection): boolean {
+    const before = this.report;
+    for (const message of wire.takeMessages()) {
+      const translated = this.original ? this.#nested.translate(message) : message;
+      if (translated) this.report = applyPjlMessage(this.report, translated, this.token);
+    }
+    const { page, counter, condition, end } = this.report;
+    return (
+      page !== before.page ||
+      counter !== before.counter ||
+      condition?.state !== before.condition?.state ||
+      end !== before.end
+    );
+  }
+
+  #finalState(wire: RawConnection, now: number, movedAt: number): FinalState | undefined {
+    const { end, page, condition, answers } = this.report;
+    const unchangedMs = now - movedAt;
+    if (end) return (end.pages ?? 0) > 0 || (page ?? 0) > 0 || unchangedMs > lagMs ? end.final : undefined;
+    if (!this.sent.all) return undefined;
+    if (wire.receivedAt === undefined && !this.#line.talks) {
+      if (wire.state === "open") return now - this.sent.allAt > lingerMs ? "completed" : undefined;
+      return wire.state === "ended" ? "completed" : "unknown";
+    }
+    if (answers === 0 || unchangedMs < idleMs || (condition && condition.state !== "idle")) return undefined;
+    // The printer has read everything and is idle, so pages that it has not reported were not printed.
+    return countPjlImpressions(this.report) === 0 && !this.original?.locked ? "aborted" : "completed";
+  }
+
+  #isLost(wire: RawConnection, now: number): boolean {
+    if (wire.state !== "open") return this.sent.all;
+    return this.sent.all && now - Math.max(wire.receivedAt ?? wire.openedAt, this.sent.allAt) > silentMs;
+  }
+
+  /** Reconnects after a pause, so that a printer that always hangs up does not cause a busy loop. */
+  async #reopen(signal: AbortSignal): Promise<boolean> {
+    await this.#line.clock.sleep(fastPollMs, signal).catch(() => undefined);
+    try {
+      this.wire = await this.#line.open(signal);
+    } catch (error) {
+      if (!isFault(error, "printer-failed")) throw error;
+      this.#reportProgress({ state: "stopped", reasons: ["printer-unreachable"] });
+      return false;
+    }
+    this.report = { ...this.report, missed: true };
+    this.wire.send(buildStatusSubscription()).catch(() => undefined);
+    this.#line.sendQuery(this.wire, "STATUS", "PAGECOUNT");
+    return true;
+  }
+
+  #currentProgress(wire: RawConnection, now: number): Progress {
+    const { condition } = this.report;
+    if (condition?.state === "stopped")
+      return { state: "stopped", reasons: condition.reasons, ...(this.sent.all ? { keeps: true } : {}) };
+    if (this.sent.all) return { state: "printing" };
+    return now - wire.takenAt > stallMs
+      ? { state: "stopped", reasons: ["quoin-not-taking-data"] }
+      : { state: "sending" };
+  }
+
+  #reportProgress(progress: Progress): void {
+    const impressions = countPjlImpressions(this.report);
+    this.#progress({ ...progress, ...defined({ impressions }) });
+  }
+}

@@ -1,0 +1,49 @@
+// After a restart, finds out what became of a job at a raw (port 9100 or USB) printer. Such a printer keeps
+// no job history, so its page counter is used instead.
+
+import type { ReservationId } from "#domain/ids.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { createUnreachableFault } from "#runtime/faults.ts";
+import type { JobWatcher } from "../driver-interface.ts";
+import { jobTokenOf } from "../ipp/ipp-messages.ts";
+import { buildPjlEvidence } from "../pjl/pjl-evidence.ts";
+import { RawJob } from "./raw-job.ts";
+import type { RawPrinterPort } from "./raw-port.ts";
+
+/** Builds the handle for recovery after a restart: the printer's page counter before the job. */
+export const buildCounterHandle = (before: number | undefined): string =>
+  before === undefined ? "uncounted" : `counter:${before}`;
+
+/**
+ * How long to wait for a printer that becomes unreachable again while it finishes a job from before the box's
+ * restart. After that, only the pages proven to have printed count.
+ */
+const lostAfterMs = 15 * 60_000;
+
+/**
+ * Counts the pages printed since the job began. The counter alone cannot show whether the job is complete.
+ */
+export async function recallRawJob(
+  port: RawPrinterPort,
+  reference: ReservationId,
+  handle: string | undefined,
+  watcher: Pick<JobWatcher, "progress" | "signal">,
+): Promise<Evidence> {
+  if (handle === undefined) return { source: "pjl", final: "canceled", sent: false };
+  const before = Number(/^counter:(\d{1,9})$/.exec(handle)?.[1]);
+  if (Number.isNaN(before)) return { source: "quote", final: "unknown", sent: true };
+  const job = new RawJob(port, jobTokenOf(reference), watcher.progress);
+  job.report = { ...job.report, before };
+  // A newer job, sent after the restart, began at this counter value. The job being recovered must have ended
+  // there.
+  if (port.firstCount !== undefined && port.firstCount >= before)
+    return buildPjlEvidence({ ...job.report, counter: port.firstCount }, "unknown", true);
+  try {
+    if (!(await job.resume(watcher.signal)))
+      throw createUnreachableFault("the printer does not tell its count");
+    const final = (await job.watch(watcher.signal, lostAfterMs)) ?? "unknown";
+    return buildPjlEvidence(job.report, job.report.end || final === "aborted" ? final : "unknown", true);
+  } finally {
+    job.close();
+  }
+}

@@ -1,0 +1,103 @@
+// Finds the people who may approve a print.
+
+import type { UserId } from "#domain/ids.ts";
+import { type Approver, isSameApprover } from "#domain/limits/print-approval.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { includesGroup } from "#domain/people/group-nesting.ts";
+import { isUserActive, type User } from "#domain/people/user.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
+import { groupsOf, readNesting } from "../people/groups.ts";
+import { findStoredGroup } from "../people/units.ts";
+import { keys } from "../storage/keys.ts";
+import type { TimedReader } from "../storage/transaction-view.ts";
+import { readRuleBook } from "./rule-books.ts";
+
+/** The most approvers of one request who get a mail. All of them see the request in the portal. */
+export const maxNotifiedApprovers = 20;
+
+/** Lists those of these people who are active and are not the job's owner. */
+const listOthers = (view: TimedReader, owner: User, ids: readonly (UserId | undefined)[]): User[] =>
+  [...new Set(ids)].flatMap((id) => {
+    const user = id === undefined || id === owner.id ? undefined : view.get(keys.user(id));
+    return user && isUserActive(user, view.at) ? [user] : [];
+  });
+
+function listDepartmentHeads(view: TimedReader, owner: User): User[] {
+  const unit =
+    owner.department === undefined ? undefined : view.get(keys.unit("department", owner.department));
+  return listOthers(view, owner, [unit?.manager]);
+}
+
+/**
+ * Lists the heads of the owner's own groups. Without any, the head of the department is taken, since a class
+ * can be a department, and then the heads of the groups further up.
+ */
+function listClassHeads(view: TimedReader, owner: User): User[] {
+  const { groups = [], department } = owner;
+  // A person can have a thousand groups, more than a transaction can have as conditions.
+  const records: TimedReader = { at: view.at, get: (key) => (view.peek ? view.peek(key) : view.get(key)) };
+  const headsOf = (names: readonly string[]): User[] =>
+    listOthers(
+      records,
+      owner,
+      names.map((name) => findStoredGroup(view, name)?.manager),
+    );
+  const ofDepartment = department === undefined ? [] : readNesting(view).groupsOfDepartment(department);
+  const nearest = headsOf([...ofDepartment, ...groups]);
+  const next = nearest.length > 0 ? nearest : listDepartmentHeads(view, owner);
+  return next.length > 0 ? next : headsOf(groupsOf(view, owner));
+}
+
+/**
+ * Lists who may answer for a job of `owner`. A decision cannot search for the members of a group, so it picks
+ * them from `candidates`.
+ */
+export function listApprovers(
+  view: TimedReader,
+  approver: Approver,
+  owner: User,
+  candidates: readonly UserId[],
+): readonly User[] {
+  switch (approver.kind) {
+    case "person":
+      return listOthers(view, owner, [view.get(keys.login("local", approver.name))]);
+    case "group":
+      return listOthers(view, owner, candidates).filter((user) =>
+        includesGroup(groupsOf(view, user), approver.name),
+      );
+    case "department-head":
+      return listDepartmentHeads(view, owner);
+    case "class-head":
+      return listClassHeads(view, owner);
+  }
+}
+
+/** Whether a person may answer a request: a rule that is on still names them, and the job is not their own. */
+export const mayApprove = (view: TimedReader, approver: Approver, owner: User, user: UserId): boolean =>
+  asksApprover(readRuleBook(view)?.rules.filter(({ off }) => !off) ?? [], approver) &&
+  listApprovers(view, approver, owner, [user]).some(({ id }) => id === user);
+
+const asksApprover = (rules: readonly Rule[], approver: Approver): boolean =>
+  rules.some(({ action }) => action.do === "approve" && isSameApprover(action.approver, approver));
+
+/** Returns the name by which the owner knows who is asked, or undefined if there is nobody. */
+export function nameApprover(view: TimedReader, approver: Approver, owner: User): string | undefined {
+  if (approver.kind === "group") return findStoredGroup(view, approver.name)?.title ?? approver.name;
+  const names = listApprovers(view, approver, owner, []).map(({ name, login }) => name || login);
+  return names.slice(0, 3).join(", ") || undefined;
+}
+
+/** Refuses rules that name an unknown person. A person who has left since an earlier version blocks no change. */
+export function checkApproversExist(
+  view: TimedReader,
+  rules: readonly Rule[],
+  earlier: readonly Rule[],
+): Refusal | undefined {
+  for (const { action } of rules) {
+    if (action.do !== "approve" || action.approver.kind !== "person") continue;
+    const { name } = action.approver;
+    if (!asksApprover(earlier, action.approver) && !view.get(keys.login("local", name)))
+      return notFound("user", name);
+  }
+  return undefined;
+}

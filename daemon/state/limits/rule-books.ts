@@ -1,0 +1,60 @@
+// Reads and stores the print rules. A long list is cut into parts: the book's own record holds the first, and
+// counts the others. The parts are named by the book's version, so an earlier version keeps its own.
+import { defined } from "#domain/defined.ts";
+import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import { keys, type StoredRuleBook } from "../storage/keys.ts";
+import { hasTables } from "../storage/tables.ts";
+import type { KeyReader, View } from "../storage/transaction-view.ts";
+
+/** A part ends before the rule that would make it longer than this. */
+const partLength = 16_000;
+/** Number of versions that are kept, so that they can be restored. */
+const versionsKept = 20;
+
+const listPartKeys = ({ version = 0, moreParts = 0 }: StoredRuleBook) =>
+  Array.from({ length: moreParts }, (_, n) => keys.rulePart(version, n + 1));
+
+/** Adds the rules of a book's further parts. */
+export function joinRuleParts(view: KeyReader, stored: StoredRuleBook): RuleBook {
+  if (!stored.moreParts) return stored;
+  const { moreParts: _count, ...book } = stored;
+  return {
+    ...book,
+    rules: book.rules.concat(...listPartKeys(stored).map((key) => view.get(key)?.rules ?? [])),
+  };
+}
+
+export function readRuleBook(view: KeyReader): RuleBook | undefined {
+  const stored = view.get(keys.rules);
+  return stored && joinRuleParts(view, stored);
+}
+
+function cutIntoParts(rules: readonly Rule[]): Rule[][] {
+  const parts: Rule[][] = [];
+  let length = Number.POSITIVE_INFINITY;
+  for (const rule of rules) {
+    const own = JSON.stringify(rule).length + 1;
+    length += own;
+    if (length > partLength) {
+      parts.push([]);
+      length = own;
+    }
+    parts.at(-1)?.push(rule);
+  }
+  return parts;
+}
+
+/** Stores a new version of the rules, keeps the one before it, and drops the oldest. */
+export function putRuleBook(view: View, book: RuleBook & { readonly version: number }): void {
+  const { version, zone, at } = book;
+  const before = view.get(keys.rules);
+  if (before) view.put(keys.formerRules(version - 1), before);
+  const oldest = view.get(keys.formerRules(version - versionsKept));
+  if (oldest)
+    for (const key of [keys.formerRules(version - versionsKept), ...listPartKeys(oldest)]) view.delete(key);
+  // Older boxes would apply the first part alone.
+  const [first = [], ...more] = hasTables(view) ? cutIntoParts(book.rules) : [book.rules];
+  for (const [n, rules] of more.entries())
+    view.put(keys.rulePart(version, n + 1), { rules, zone, ...defined({ at }) });
+  view.put(keys.rules, { ...book, rules: first, ...(more.length > 0 ? { moreParts: more.length } : {}) });
+}

@@ -1,0 +1,41 @@
+// The words by which a department or an activity can be typed as a job's account: name, code and title.
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { deriveFrom } from "../storage/kept-records.ts";
+import type { StateReader } from "../storage/reader.ts";
+import type { KeyReader, View } from "../storage/transaction-view.ts";
+
+/** Capitals, accents and spacing make no difference. */
+export const foldLabel = (typed: string): string => foldForSearch(typed).trim().replaceAll(/\s+/g, " ");
+
+function indexByLabel(labels: readonly (readonly [string | undefined, BudgetOwner])[]) {
+  return Map.groupBy(labels, ([label]) => label && foldLabel(label));
+}
+
+const indexUnits = deriveFrom("/q/unit/", (units) =>
+  indexByLabel(
+    units.flatMap(({ kind, name, title }) =>
+      kind === "activity" || kind === "department"
+        ? [name, title].map((label) => [label, { kind, name }] as const)
+        : [],
+    ),
+  ),
+);
+
+const indexBudgets = deriveFrom("/q/budget/", (budgets) =>
+  indexByLabel(
+    budgets.flatMap(({ owner, code }) => [owner.name, code].map((label) => [label, owner] as const)),
+  ),
+);
+
+/** Lists the departments and activities that have this name, code or title. One may be listed several times. */
+export const listAccountsLabeled = (state: StateReader, label: string): readonly BudgetOwner[] =>
+  [indexUnits, indexBudgets]
+    .flatMap((index) => index(state).get(foldLabel(label)) ?? [])
+    .map(([, owner]) => owner);
+
+/** Runs that search for a decision or for a query. */
+export function searchAccounts(view: KeyReader | View | StateReader, label: string): readonly BudgetOwner[] {
+  if ("scan" in view) return listAccountsLabeled(view, label);
+  return ("stamp" in view && view.stamp.accountsLabeled?.(label)) || [];
+}

@@ -1,0 +1,53 @@
+// Computes a user's current credit, including regular grants that are due and excluding expired ones.
+
+import { defined } from "#domain/defined.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import type { Account } from "#domain/money/account.ts";
+import type { GrantPlan } from "#domain/money/grant-plan.ts";
+import { type Entitlement, listDueGrantSteps } from "#domain/money/regular-grant.ts";
+import type { User } from "#domain/people/user.ts";
+import { grantRecordsFrom, hasLevel } from "../feature-levels.ts";
+import { calendarOf, zoneOfSite } from "../place-time.ts";
+import { keys } from "../storage/keys.ts";
+import type { KeyReader } from "../storage/transaction-view.ts";
+import { findPlanOfMember } from "./grant-plans.ts";
+
+interface Credit {
+  readonly account: Account;
+  /** The plan by which the user receives free credit each period. */
+  readonly plan?: GrantPlan;
+  /** True if the stored account does not reflect the due changes yet. */
+  readonly isDue: boolean;
+}
+
+/**
+ * Finds the plan by which a user receives free credit each period. Only users with limited credit who are not
+ * closed get one.
+ */
+export function entitlementOf(
+  records: KeyReader,
+  user: User | undefined,
+  account: Account,
+): Entitlement & Pick<Credit, "plan"> {
+  const plan = !user || user.closed || !account.limited ? undefined : findPlanOfMember(records, user);
+  if (!plan) return { closed: user?.closed ?? false, keepsRecord: false };
+  return {
+    plan: { ...plan, zone: zoneOfSite(records, user?.site, plan.zone) },
+    calendar: calendarOf(records),
+    closed: false,
+    keepsRecord: hasLevel(records, grantRecordsFrom),
+  };
+}
+
+export function computeCurrentCredit(
+  records: KeyReader,
+  id: UserId,
+  today: number,
+  user = records.get(keys.user(id)),
+): Credit | undefined {
+  const before = records.get(keys.account(userAccount(id)));
+  if (!before) return undefined;
+  const entitlement = entitlementOf(records, user, before);
+  const account = listDueGrantSteps(before, entitlement, today).at(-1)?.after ?? before;
+  return { account, isDue: account !== before, ...defined({ plan: entitlement.plan }) };
+}

@@ -1,0 +1,437 @@
+// In-memory index for the user list, so that paging, searching and sorting are instant with 100,000 users. It
+// holds only the fields used to sort and search (about 400 bytes a user); full records are read from the
+// state.
+
+import type { Reach } from "#domain/access/role-permissions.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import { accountInName, resemblesPerson } from "#domain/jobs/taught-name.ts";
+import { type LongWork, sortInSteps } from "#domain/long-work.ts";
+import { type Account, creditOf, fundsOf, ownBalance } from "#domain/money/account.ts";
+import type { Nesting } from "#domain/people/group-nesting.ts";
+import { normalizeEmail } from "#domain/people/login.ts";
+import { takenMailboxOf } from "#domain/people/mailbox.ts";
+import { hasActivityChoice, isActivityUnasked } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldEntraName } from "#domain/people/windows-name.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { Debtors } from "../money/debtors.ts";
+import { SortedIndex, type SortPosition } from "../storage/sorted-index.ts";
+import { IdsByName, joinIndexedNames, WindowsNameIndex } from "./name-index.ts";
+import { type Block, SearchTexts } from "./search-texts.ts";
+import { isLabelWithin, noUnits, type UnitLabel, UnitLabels, type UnitName } from "./unit-labels.ts";
+
+export const peopleColumns = [
+  "login",
+  "name",
+  "department",
+  "groups",
+  "credit",
+  "reserved",
+  "cards",
+  "role",
+] as const;
+export type PeopleColumn = (typeof peopleColumns)[number];
+
+const searchedColumns = ["login", "name", "department", "groups"] as const;
+
+/** What a test of people is given of each. */
+export interface IndexedPerson {
+  readonly id: UserId;
+  /** Without capitals and accents. */
+  readonly login: string;
+  /** The same object for people with the same site, groups, department and activities. */
+  readonly belonging: object;
+  readonly hasActivityChoice: boolean;
+  /** Their credit with what is lent to boxes, or a huge number if it has no limit. */
+  readonly funds: number;
+}
+
+export interface PeopleQuery {
+  readonly sort: PeopleColumn;
+  readonly down: boolean;
+  /** Search words. Each must occur in the person's login, name, department or groups. */
+  readonly words: readonly string[];
+  /** Lists closed users who still have a balance, instead of active users. */
+  readonly closed: boolean;
+  /** Only guests. */
+  readonly guests?: boolean;
+  /** Only people with several activities who are not asked which one pays. */
+  readonly activityUnasked?: boolean;
+  readonly withoutGuests?: boolean;
+  /** Only people of this site, group, department or activity. */
+  readonly unit?: UnitName;
+  /** Restricts the list to the people that an operator may see; unrestricted if absent. */
+  readonly within?: Reach;
+  /** Cursor: where the previous page ended. It stays valid if users are added or removed between pages. */
+  readonly after?: SortPosition;
+  readonly limit: number;
+}
+
+export type PeopleSearch = Pick<
+  PeopleQuery,
+  "words" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within"
+>;
+
+type PersonTest = (person: IndexedPerson) => boolean;
+
+export interface PeoplePage {
+  readonly ids: readonly UserId[];
+  /** Number of matches on all pages. */
+  readonly total: number;
+  /** Cursor for the next page; absent on the last page. */
+  readonly next?: SortPosition;
+}
+
+/**
+ * One user in the index. A class with explicit fields, because 100,000 objects built by spreading took 10 %
+ * more memory.
+ */
+class Person implements Record<PeopleColumn, string | number> {
+  readonly id: UserId;
+  login = "";
+  name = "";
+  belonging: UnitLabel = noUnits;
+  credit = 0;
+  funds = 0;
+  reserved = 0;
+  cards = 0;
+  role = 0;
+  email = "";
+  mailbox = "";
+  indexedNames = "";
+  closed = false;
+  owed = false;
+  guest = false;
+  activityUnasked = false;
+  hasActivityChoice = false;
+  /** Serial number of the last search that matched this person. */
+  foundBy = 0;
+  /** The block of the search index that holds this person's search text. */
+  readonly block: Block<Person>;
+
+  constructor(id: UserId, texts: SearchTexts<Person>) {
+    this.id = id;
+    this.block = texts.add(this);
+  }
+
+  get department(): string {
+    return this.belonging.department;
+  }
+
+  get groups(): string {
+    return this.belonging.groups;
+  }
+}
+
+type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "groups">;
+
+/**
+ * Up to this many matches are sorted directly; with more, the full sorted index is scanned until the page is
+ * full.
+ */
+const maxSortedMatches = 2_000;
+const maxKeptReaches = 20;
+
+/** Indexes users for the user list, by mail address and by unit. A column is sorted on first use. */
+export class PeopleIndex {
+  readonly debtors = new Debtors();
+  readonly labels = new UnitLabels();
+  readonly windows = new WindowsNameIndex();
+  readonly #people = new Map<UserId, Person>();
+  readonly #closedPeople = new Set<Person>();
+  /** Built on demand, because an import asks for every new login in its list. */
+  #closedByLogin: ReadonlyMap<string, readonly Person[]> | undefined;
+  /** Users who are leaving, or who have an expiry date. */
+  readonly #expiring = new Set<UserId>();
+  /** Users by mail address, without closed users. */
+  readonly #byEmail = new IdsByName();
+  /** Sorted indexes of the columns that have been used. */
+  readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();
+  readonly #texts = new SearchTexts<Person>((person) =>
+    searchedColumns.map((column) => person[column]).join("\t"),
+  );
+  /** The answers of `within`, until somebody comes, goes or changes their units. */
+  readonly #idsByReach = new Map<string, readonly UserId[]>();
+  readonly #leaversWithCredit = new Set<UserId>();
+  /** Who has paid in money that is not spent yet, or owes some. */
+  readonly withOwnMoney = new Set<UserId>();
+  readonly #visitors = new Set<UserId>();
+  #searchSerial = 0;
+
+  /** Adds or updates a user, with their account. */
+  put(user: User, account: Account | undefined): void {
+    this.debtors.put(user, account);
+    if (user.closed && account && ownBalance(account) > 0) this.#leaversWithCredit.add(user.id);
+    else this.#leaversWithCredit.delete(user.id);
+    if (account && (ownBalance(account) > 0 || (account.limited && ownBalance(account) < 0)))
+      this.withOwnMoney.add(user.id);
+    else this.withOwnMoney.delete(user.id);
+    if (user.visit === undefined) this.#visitors.delete(user.id);
+    else this.#visitors.add(user.id);
+    // A visitor is listed only if their temporary account is closed with a balance left.
+    if (user.visit !== undefined && !(user.closed && account && ownBalance(account) !== 0)) {
+      this.#unlist(user.id);
+      if (!user.closed) this.#expiring.add(user.id);
+      return;
+    }
+    const facts = this.#factsOf(user, account);
+    const known = this.#people.get(user.id);
+    const person = known ?? new Person(user.id, this.#texts);
+    const after = { ...facts, department: facts.belonging.department, groups: facts.belonging.groups };
+    const affectedIndexes = [...this.#sortedByColumn]
+      .filter(([column]) => !known || known[column] !== after[column])
+      .map(([, people]) => people);
+    if (known) for (const people of affectedIndexes) people.delete(known);
+    if (searchedColumns.some((column) => person[column] !== after[column])) person.block.text = undefined;
+    if (known && !known.closed) known.belonging.members -= 1;
+    if (!facts.closed) facts.belonging.members += 1;
+    if (person.email !== facts.email) {
+      this.#byEmail.delete(person.email, user.id);
+      this.#byEmail.add(facts.email, user.id);
+    }
+    this.windows.replace(user.id, person.indexedNames, facts.indexedNames);
+    if (person.belonging !== facts.belonging) this.#idsByReach.clear();
+    this.labels.release(person.belonging);
+    Object.assign(person, facts);
+    for (const people of affectedIndexes) people.add(person);
+    this.#people.set(user.id, person);
+    if (person.closed || this.#closedPeople.has(person)) this.#closedByLogin = undefined;
+    if (person.closed) this.#closedPeople.add(person);
+    else this.#closedPeople.delete(person);
+    if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined))
+      this.#expiring.add(user.id);
+    else this.#expiring.delete(user.id);
+  }
+
+  /** Removes a closed user or a visitor whose record was deleted from the state. */
+  forget(id: UserId): void {
+    this.debtors.forget(id);
+    this.withOwnMoney.delete(id);
+    this.#visitors.delete(id);
+    this.#leaversWithCredit.delete(id);
+    this.#unlist(id);
+  }
+
+  #unlist(id: UserId): void {
+    const person = this.#people.get(id);
+    this.#expiring.delete(id);
+    if (!person?.closed) return;
+    for (const people of this.#sortedByColumn.values()) people.delete(person);
+    this.windows.replace(id, person.indexedNames, "");
+    this.#texts.remove(person, person.block);
+    this.labels.release(person.belonging);
+    this.#people.delete(id);
+    this.#idsByReach.clear();
+    if (this.#closedPeople.delete(person)) this.#closedByLogin = undefined;
+  }
+
+  /** Users who are leaving, or who have an expiry date. */
+  expiringUsers(): readonly UserId[] {
+    return [...this.#expiring];
+  }
+
+  /** Sorts by this column now instead of on first use, which takes 0.1 s for 100,000 users. */
+  prepare(column: PeopleColumn): void {
+    this.#sortedBy(column);
+  }
+
+  /** Lists the active people that a query finds, in no order. */
+  listActive(search: PeopleSearch, nesting: Nesting): IndexedPerson[] {
+    return this.#findMatches({ ...search, closed: false }, nesting, () => true) ?? [];
+  }
+
+  /** Lists the active members of a unit, in the order of their logins. */
+  *listMembers(unit: UnitName, within: Reach, nesting: Nesting): LongWork<UserId[]> {
+    const found = this.#findMatches({ words: [], closed: false, unit, within }, nesting) ?? [];
+    const sorted = yield* sortInSteps(found, (a, b) => Number(a.login > b.login) - Number(a.login < b.login));
+    return sorted.map(({ id }) => id);
+  }
+
+  /** Says whether a computer's user name resembles the login or the name of an active person other than `user`. */
+  resemblesAnother(named: string, user: UserId): boolean {
+    const account = accountInName(named);
+    const joined = this.windows.byEntraName
+      .list(foldEntraName(account))
+      .flatMap((id) => this.#people.get(id) ?? []);
+    const words = account.match(/\p{L}+/gu)?.sort((a, b) => b.length - a.length);
+    return [...joined, ...(words ? this.#texts.search(words) : [])].some(
+      (person) => person.id !== user && !person.closed && resemblesPerson(named, person),
+    );
+  }
+
+  findActive(id: UserId): IndexedPerson | undefined {
+    const person = this.#people.get(id);
+    return person?.closed ? undefined : person;
+  }
+
+  /** Users with this mail address, without closed ones. */
+  withEmail(address: string): readonly UserId[] {
+    return this.#byEmail.list(address);
+  }
+
+  /** Closed users with this login, which may belong to another user today. */
+  closedWithLogin(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
+    this.#closedByLogin ??= Map.groupBy(this.#closedPeople, (person) => person.login);
+    return this.#closedByLogin.get(foldForSearch(login)) ?? [];
+  }
+
+  /** Lists the departments that have an active member of a group. */
+  departmentsOfGroup(group: string, nesting: Nesting): readonly string[] {
+    const departments = new Set<string>();
+    for (const { members, departmentName } of this.labels.findInUnit({ kind: "group", name: group }, nesting))
+      if (members > 0 && departmentName) departments.add(departmentName);
+    return [...departments];
+  }
+
+  page(
+    { sort, down, after, limit, ...filter }: PeopleQuery,
+    nesting?: Nesting,
+    test?: PersonTest,
+  ): PeoplePage {
+    const found = this.#findMatches(filter, nesting, test);
+    const hasFewMatches = found !== undefined && found.length <= maxSortedMatches;
+    const people = hasFewMatches ? new SortedIndex((person) => person[sort], found) : this.#sortedBy(sort);
+    const search = this.#searchSerial;
+    const ids: UserId[] = [];
+    let last: Person | undefined;
+    for (const person of people.iterateAfter(after, down)) {
+      if (found ? person.foundBy !== search : person.closed) continue;
+      if (ids.length < limit) last = person;
+      ids.push(person.id);
+      if (ids.length > limit) break;
+    }
+    const total = found?.length ?? this.#people.size - this.#closedPeople.size;
+    if (ids.length <= limit || !last) return { ids, total };
+    return { ids: ids.slice(0, limit), total, next: { at: last[sort], id: last.id } };
+  }
+
+  /** Returns the people who match the filter, or undefined if it matches all active users. */
+  #findMatches(
+    {
+      words,
+      closed,
+      guests,
+      activityUnasked,
+      withoutGuests,
+      unit,
+      within = "everywhere",
+    }: PeopleSearch & Pick<PeopleQuery, "closed">,
+    nesting?: Nesting,
+    test?: PersonTest,
+  ): Person[] | undefined {
+    if (
+      words.length === 0 &&
+      !closed &&
+      !guests &&
+      !activityUnasked &&
+      !withoutGuests &&
+      !unit &&
+      !test &&
+      within === "everywhere"
+    )
+      return undefined;
+    this.#searchSerial++;
+    const found: Person[] = [];
+    const belongings = unit && this.labels.findInUnit(unit, nesting);
+    for (const person of words.length > 0
+      ? this.#texts.search(words)
+      : closed
+        ? this.#closedPeople
+        : this.#people.values()) {
+      if (
+        person.closed !== closed ||
+        (closed && !person.owed) ||
+        (person.guest ? withoutGuests : guests) ||
+        (activityUnasked && !person.activityUnasked) ||
+        belongings?.has(person.belonging) === false ||
+        !isLabelWithin(person.belonging, within) ||
+        test?.(person) === false
+      )
+        continue;
+      person.foundBy = this.#searchSerial;
+      found.push(person);
+    }
+    return found;
+  }
+
+  /** Lists some active members of a group. Like a rule, it ignores the capitals and accents of the name. */
+  listSomeMembers(group: string, nesting: Nesting, limit: number): readonly UserId[] {
+    const labels = this.labels.findInUnit({ kind: "group", name: group }, nesting);
+    const ids: UserId[] = [];
+    for (const { id, closed, belonging } of this.#people.values())
+      if (!closed && labels.has(belonging) && ids.push(id) === limit) break;
+    return ids;
+  }
+
+  listVisitors(): readonly UserId[] {
+    return [...this.#visitors];
+  }
+
+  /** Lists the closed users who still have money of their own. */
+  listLeaversWithCredit(): readonly UserId[] {
+    return [...this.#leaversWithCredit];
+  }
+
+  /** Returns the people that an operator may see, closed users included. */
+  within(reach: Reach): readonly UserId[] {
+    const key = JSON.stringify(reach);
+    const known = this.#idsByReach.get(key);
+    if (known) return known;
+    const ids: UserId[] = [];
+    for (const { id, belonging } of this.#people.values()) if (isLabelWithin(belonging, reach)) ids.push(id);
+    if (this.#idsByReach.size >= maxKeptReaches) this.#idsByReach.clear();
+    this.#idsByReach.set(key, ids);
+    return ids;
+  }
+
+  #sortedBy(column: PeopleColumn): SortedIndex<Person> {
+    const known = this.#sortedByColumn.get(column);
+    if (known) return known;
+    const people = new SortedIndex((person: Person) => person[column], this.#people.values());
+    this.#sortedByColumn.set(column, people);
+    return people;
+  }
+
+  /** Finds who has taken a mailbox. Only a registration asks, which is too rare to deserve an index. */
+  withMailbox(mailbox: string): UserId | undefined {
+    for (const person of this.#people.values()) if (person.mailbox === mailbox) return person.id;
+    return undefined;
+  }
+
+  /** Lists the users who have a role. */
+  withRole(): UserId[] {
+    const found: UserId[] = [];
+    for (const { id, role } of this.#people.values()) if (role > 0) found.push(id);
+    return found;
+  }
+
+  #factsOf(user: User, account: Account | undefined): PersonFacts {
+    const email = user.closed ? "" : normalizeEmail(user.email ?? "");
+    const mailbox = takenMailboxOf(user);
+    return {
+      closed: user.closed,
+      guest: user.kind === "guest",
+      activityUnasked: isActivityUnasked(user),
+      hasActivityChoice: hasActivityChoice(user),
+      owed: account !== undefined && ownBalance(account) !== 0,
+      email,
+      mailbox: mailbox === email ? email : mailbox, // one string in memory where they are equal
+      indexedNames: joinIndexedNames(user),
+      login: foldForSearch(user.login),
+      name: foldForSearch(user.name),
+      belonging: this.labels.hold(user),
+      // Users with unlimited credit sort above all others.
+      credit: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : creditOf(account),
+      funds: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : fundsOf(account),
+      reserved: account?.reserved ?? 0,
+      cards: user.cards.length,
+      role: user.roles?.length ?? 0,
+    };
+  }
+}
+
+const userAccountPrefix = userAccount("" as UserId);
+
+/** Returns the user who owns an account, or undefined for a bookkeeping account that belongs to no user. */
+export const accountOwnerOf = (account: string): UserId | undefined =>
+  account.startsWith(userAccountPrefix) ? (account.slice(userAccountPrefix.length) as UserId) : undefined;

@@ -1,0 +1,213 @@
+// Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. A new
+// check of a release that treats people differently must be added to `#describe`. A check that treats activities
+// differently must be added to `alike-activities.ts`.
+import type { Reach } from "#domain/access/role-permissions.ts";
+import { kindOf } from "#domain/boxes/establishment.ts";
+import { defined } from "#domain/defined.ts";
+import { type UserId, userAccount } from "#domain/ids.ts";
+import type { BudgetOwner } from "#domain/limits/purse.ts";
+import type { LongWork } from "#domain/long-work.ts";
+import { openAccount } from "#domain/money/account.ts";
+import { everyActivity } from "#domain/people/organisational-unit.ts";
+import type { User } from "#domain/people/user.ts";
+import { foldForSearch } from "#domain/search-text.ts";
+import { quotaOf } from "../limits/remaining-quota.ts";
+import { listGroupsWithRights } from "../limits/rights.ts";
+import { createActivityReplacer, type Replacement } from "../money/alike-activities.ts";
+import { budgetOf } from "../money/budgets.ts";
+import type { PurseChoice } from "../money/purse-choice.ts";
+import { listPlacesToPay } from "../release/release-explanation.ts";
+import { SamplePrints } from "../release/sample-prints.ts";
+import { overlayState, type SampleSite } from "../release/sample-site.ts";
+import { deriveFrom } from "../storage/kept-records.ts";
+import { keys } from "../storage/keys.ts";
+import type { StateReader } from "../storage/reader.ts";
+import { readTable } from "../storage/tables.ts";
+import { groupsOf, readNesting } from "./groups.ts";
+import type { IndexedPerson } from "./people-index.ts";
+
+type Belonging = Pick<
+  User,
+  "site" | "groups" | "department" | "activities" | "optionalActivities" | "asksActivity"
+>;
+
+/** People of one kind who also have the same units. */
+export interface Cohort<Kind> {
+  readonly kind: Kind;
+  /** All their groups, nearest first. */
+  readonly groups: readonly string[];
+  readonly department: string | undefined;
+  readonly members: IndexedPerson[];
+}
+
+const toPeople = (
+  settings: readonly { readonly owner: { kind: string; name: string } }[],
+): ReadonlySet<string> => new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
+const listsOfPeopleApart = [
+  deriveFrom("/q/quota/", toPeople),
+  deriveFrom("/q/payer/", toPeople),
+  deriveFrom("/q/budget-member/", (all): ReadonlySet<string> => new Set(all.map(({ user }) => user))),
+];
+
+const nobody = { id: "sample" as UserId, login: "" };
+const toFoldedSet = (names: readonly string[]): ReadonlySet<string> => new Set(names.map(foldForSearch));
+
+/** Puts a real activity in the place of its stand-in, wherever a kind names that. */
+type Rename<Kind> = (kind: Kind, replacement: Replacement) => Kind;
+
+interface Decided<Kind> {
+  readonly kind: Kind;
+  /** The highest price of a black page. */
+  readonly price: number;
+}
+
+/** Keeps what `summarize` reads from the samples of each kind. Make a new one for each query. */
+export class PersonKinds<Kind extends object> {
+  readonly #site: SampleSite;
+  readonly #summarize: (samples: SamplePrints) => Kind;
+  readonly #rename: Rename<Kind>;
+  readonly #replaceActivity: ReturnType<typeof createActivityReplacer>;
+  readonly #kinds = new Map<string, Decided<Kind>>();
+  readonly #byUnits = new Map<object, Kind>();
+  readonly #apart: readonly ReadonlySet<string>[];
+  /** The names that a rule, a price or a budget uses, and the groups with rights. */
+  readonly #named: Readonly<Record<"groups" | "departments" | "logins", ReadonlySet<string>>>;
+  readonly #hasSetting = new Map<string, boolean>();
+
+  constructor(
+    site: SampleSite,
+    summarize: (samples: SamplePrints) => Kind,
+    rename: Rename<Kind> = (kind) => kind,
+  ) {
+    const { state, rules } = site;
+    const listRuled = (list: "groups" | "departments" | "logins") =>
+      rules.flatMap(({ when }) => when[list] ?? []);
+    const priced = [...state.scan("/q/price/")].flatMap(({ groups, next }) =>
+      Object.keys({ ...groups, ...next?.groups }),
+    );
+    const paidFor = [...state.scan("/q/budget/")].flatMap(({ groups = [] }) => groups);
+    this.#site = site;
+    this.#summarize = summarize;
+    this.#rename = rename;
+    this.#replaceActivity = createActivityReplacer(site);
+    this.#apart = listsOfPeopleApart.map((list) => list(state));
+    this.#named = {
+      groups: toFoldedSet([...listRuled("groups"), ...priced, ...paidFor, ...listGroupsWithRights(state)]),
+      departments: toFoldedSet(listRuled("departments")),
+      logins: toFoldedSet(listRuled("logins")),
+    };
+  }
+
+  /** Returns undefined if the person's record is gone. */
+  find({ id, login, belonging, hasActivityChoice: hasChoice }: IndexedPerson): Kind | undefined {
+    const isApart = this.#named.logins.has(login) || this.#apart.some((people) => people.has(id));
+    const known = isApart || hasChoice ? undefined : this.#byUnits.get(belonging);
+    const user = known ? undefined : this.#site.state.get(keys.user(id));
+    if (!user) return known;
+    const kind = isApart ? this.#decide(user, user).kind : this.imagine(user);
+    // Whether somebody is asked for an activity is not among their units.
+    if (!isApart && !hasChoice) this.#byUnits.set(belonging, kind);
+    return kind;
+  }
+
+  /** Returns the kind of somebody with these units, who has no credit, in a period in which nobody has printed. */
+  imagine(belonging: Belonging): Kind {
+    const replacements = belonging.activities?.map(this.#replaceActivity) ?? [];
+    const activities = replacements.map(({ standIn }) => standIn);
+    const optionalActivities = replacements.flatMap(({ real, standIn }) =>
+      belonging.optionalActivities?.includes(real) ? [standIn] : [],
+    );
+    const { kind, price } = this.#decide({ ...belonging, activities, optionalActivities }, nobody);
+    if (replacements.some(({ maxPrice }) => price > maxPrice)) return this.#decide(belonging, nobody).kind;
+    return replacements.filter(({ real, standIn }) => real !== standIn).reduce(this.#rename, kind);
+  }
+
+  #decide(belonging: Belonging, { id, login }: Pick<User, "id" | "login">): Decided<Kind> {
+    const description = `${id} ${this.#describe(belonging)}`;
+    const known = this.#kinds.get(description);
+    if (known) return known;
+    const { site, groups, department, activities, optionalActivities, asksActivity } = belonging;
+    const units = defined({ site, groups, department, activities, optionalActivities, asksActivity });
+    const user: User = {
+      id,
+      login,
+      realm: "local",
+      name: "",
+      limited: true,
+      release: "manual",
+      cards: [],
+      closed: false,
+      ...units,
+    };
+    const { state } = this.#site;
+    const [userKey, accountKey] = [keys.user(id), keys.account(userAccount(id))];
+    const unused = overlayState(state, (key) => {
+      if (key === userKey) return user;
+      if (key === accountKey) return openAccount(userAccount(id), true);
+      if (key.startsWith("/q/usage/")) return { periods: {}, accounts: {} };
+      return key.startsWith("/q/account/quota.") ? undefined : state.get(key);
+    });
+    const samples = new SamplePrints(this.#site, user, unused);
+    const decided = { kind: this.#summarize(samples), price: samples.listBlackPrices().at(-1) ?? 0 };
+    this.#kinds.set(description, decided);
+    return decided;
+  }
+
+  /** Divides the active people that an operator may see. */
+  *listCohorts(within: Reach): LongWork<Cohort<Kind>[]> {
+    const { state } = this.#site;
+    const byKind = new Map<Kind, Map<object, Cohort<Kind>>>();
+    const all: Cohort<Kind>[] = [];
+    for (const person of state.people.listActive({ words: [], within }, readNesting(state))) {
+      yield;
+      const kind = this.find(person);
+      if (!kind || byKind.get(kind)?.get(person.belonging)?.members.push(person)) continue;
+      const user = state.get(keys.user(person.id));
+      const cohort = { kind, groups: groupsOf(state, user), department: user?.department, members: [person] };
+      byKind.set(kind, (byKind.get(kind) ?? new Map()).set(person.belonging, cohort));
+      all.push(cohort);
+    }
+    return all;
+  }
+
+  /** Leaves out the units that no setting names. */
+  #describe(belonging: Belonging): string {
+    const { state } = this.#site;
+    const { site, department, activities = [], asksActivity } = belonging;
+    const isLimited = (kind: BudgetOwner["kind"], name: string): boolean =>
+      (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) !== undefined;
+    const isDepartmentNamed =
+      department !== undefined &&
+      (isLimited("department", department) || this.#named.departments.has(foldForSearch(department)));
+    return JSON.stringify([
+      groupsOf(state, belonging).filter((group) => this.#isGroupNamed(foldForSearch(group))),
+      isDepartmentNamed && department,
+      activities.map((name) => (name === everyActivity || isLimited("activity", name)) && name),
+      activities.map((name) => belonging.optionalActivities?.includes(name) ?? false),
+      asksActivity,
+      site && state.get(keys.unit("site", site))?.zone,
+    ]);
+  }
+
+  #isGroupNamed(group: string): boolean {
+    const isNamed =
+      this.#hasSetting.get(group) ??
+      (this.#named.groups.has(group) ||
+        (["group-quotas", "group-payers", "grant-plans"] as const).some((table) =>
+          readTable(this.#site.state, table).get(group),
+        ));
+    this.#hasSetting.set(group, isNamed);
+    return isNamed;
+  }
+}
+
+/**
+ * Makes the test of whether having no credit is normal: outside schools, and wherever credit is the payer that was
+ * set and there is a way to add some.
+ */
+export function createPrepayTest(state: StateReader): (choice: PurseChoice) => boolean {
+  const isSchool = kindOf(state.get(keys.establishment)) === "school";
+  const { tills, online } = listPlacesToPay(state);
+  return ({ purse, because }) =>
+    purse === "credit" && (!isSchool || (because !== "default" && (online || tills.length > 0)));
+}

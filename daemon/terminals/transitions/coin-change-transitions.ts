@@ -1,0 +1,61 @@
+// State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
+// this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
+// for use at the cash desk or for a later print. Pure.
+import { money, zero } from "#domain/money/money.ts";
+import type { UserSession } from "../job-selection.ts";
+import { readingMs, type SignedInState, type State } from "../states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/** Signs the user out. A visitor with unspent coins gets change first. */
+export function signOutWithChange(turn: Transition, state: SignedInState): State {
+  const { coins, ...visit } = state.visit;
+  // Beside a copier, the change is known only once the last page is counted.
+  if (visit.person.guest && visit.copier && coins) return toReceiptState(turn, state.visit);
+  if (!visit.person.guest || !coins) return turn.leave(state);
+  // The box knows how much of it is left. The screen's credit may lack the last coin.
+  const { amount } = coins;
+  return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
+}
+
+/** Signs out a user who has timed out. A visitor who paid here and made copies gets change first. */
+export function signOutInactive(turn: Transition, state: SignedInState): State {
+  const { person, coins, copied } = state.visit;
+  if (!person.guest || !coins || !copied?.pages || state.name === "card-sale") return turn.leave(state);
+  turn.leavePrinting(state);
+  return toReceiptState(turn, state.visit);
+}
+
+/** Closes the slot and the copier, and asks for the visitor's change and receipt. */
+export function toReceiptState(turn: Transition, { coins, copied, copier, ...visit }: UserSession): State {
+  const id = turn.request({ name: "settle-visit", user: visit.person.id, paid: coins?.amount ?? zero });
+  const hasCopied = copier === "asked" || copied?.pages;
+  return { name: "receipt", visit, id, since: turn.now, ...(hasCopied ? { usedCopier: true } : {}) };
+}
+
+/** Records a visitor's card payment like inserted coins, so that it counts towards their change. */
+export const withPayment = (visit: UserSession, amount: number): UserSession =>
+  visit.person.guest
+    ? {
+        ...visit,
+        coins: {
+          amount: money((visit.coins?.amount ?? 0) + amount),
+          returnable: visit.coins?.returnable ?? false,
+        },
+      }
+    : visit;
+
+/** Undoes {@link withPayment}. */
+export function withoutPayment(session: UserSession, amount: number): UserSession {
+  const { coins, ...visit } = session;
+  if (!visit.person.guest || !coins) return session;
+  return coins.amount > amount ? withPayment(session, -amount) : visit;
+}
+
+export const changeMoves: TransitionTable<"change"> = {
+  change: {
+    key: (turn, state) => {
+      const isUnread = state.code !== undefined && turn.now < state.since + readingMs;
+      return state.waiting !== undefined || isUnread ? state : turn.leave(state);
+    },
+  },
+};

@@ -1,0 +1,483 @@
+// State transitions while jobs print one after another: progress, a stopped printer, a changed price and the
+// result, as well as prints that continue after their user has left. Pure.
+import { unreachable } from "#domain/bug.ts";
+import { defined } from "#domain/defined.ts";
+import type { QueueName } from "#domain/ids.ts";
+import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { hasStrength } from "#domain/jobs/job.ts";
+import { firstPartOf } from "#domain/jobs/job-parts.ts";
+import { isShortage } from "#domain/jobs/release-step.ts";
+import { encodeRuleEffect } from "#domain/limits/rule-effect.ts";
+import { money, zero } from "#domain/money/money.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import type { ActivitySearch } from "../activity-search.ts";
+import type { ConfirmedJob, JobAnswer } from "../confirmed-job.ts";
+import { withFoundActivities } from "../found-activities.ts";
+import {
+  atCheapestPrinter,
+  chosenRows,
+  findOfferForRest,
+  isCheaperElsewhere,
+  newUserSession,
+  offerOf,
+  priceOf,
+  type Row,
+  sortBySendTime,
+  type UserSession,
+  withPrices,
+} from "../job-selection.ts";
+import { restartSelection } from "../list-keys.ts";
+import { closeCopier, copyKeyOf } from "../open-copier.ts";
+import { offerRest, requestRestPrices, withRestPrices } from "../print-order.ts";
+import {
+  choicesOnPage,
+  countdownMsFor,
+  type Input,
+  inactivityMsFor,
+  type PrintRun,
+  type Problem,
+  type RunJobOutcome,
+  readingMs,
+  type State,
+  type StateNamed,
+  stopGiveUpMs,
+  type TerminalKey,
+} from "../states-and-timeouts.ts";
+import { signOutWithChange } from "./coin-change-transitions.ts";
+import { openCopier } from "./copier-transitions.ts";
+import { toWelcomeState } from "./message-transitions.ts";
+import { applyListing } from "./refresh-transitions.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/** Starts releasing the user's jobs, one after another. The copier closes until they ask for it again. */
+export const beginRun = (
+  turn: Transition,
+  visit: UserSession,
+  orders: readonly ConfirmedJob[],
+  options: Partial<Pick<PrintRun, "byCard" | "ended">> = {},
+): State =>
+  advanceRun(turn, closeCopier(visit), { person: visit.person, left: orders, ended: [], ...options });
+
+/**
+ * Builds the request to release a listed job at the price that the user sees. Returns an empty array if the
+ * job has no price. A price that a cut has raised does not count as seen, so that the user is asked for it.
+ */
+export function orderOf(row: Row): ConfirmedJob[] {
+  const offer = offerOf(row);
+  const quote = priceOf(row);
+  if (!offer || !quote) return [];
+  const { id: job, title } = row.job;
+  const { ticket, instead } = row;
+  const order = {
+    job,
+    title,
+    printer: offer.printer,
+    ticket,
+    impressions: quote.impressions,
+    shown: quote.offered?.cutOff ? zero : quote.total,
+    effect: encodeRuleEffect(quote),
+  };
+  return [instead === undefined ? order : { ...order, instead }];
+}
+
+/**
+ * Says whether a card tap alone prints a queue's documents. The user's setting decides, or the queue's if the
+ * user has left it at the default.
+ */
+const isAutomatic = ({ person, automatic = [] }: UserSession, queue: QueueName): boolean =>
+  person.release === "automatic" || (person.release === "default" && automatic.includes(queue));
+
+/**
+ * Returns the listed jobs that a card tap prints automatically: those that have a price, were verifiably sent
+ * by this user, and were not sent twice. A job whose sender only stated the user's name never prints
+ * automatically, and the rest of a stopped print only at another printer and from a proven page.
+ */
+export const listAutomaticRows = (visit: UserSession): Row[] =>
+  listRowsForCard(visit).filter(
+    (row) => priceOf(row) && (!row.job.rest || (row.job.rest.certain && findOfferForRest(row))),
+  );
+
+const listRowsForCard = (visit: UserSession): Row[] =>
+  sortBySendTime(
+    visit.rows.filter(
+      ({ job }) =>
+        !job.owner &&
+        isAutomatic(visit, job.queue) &&
+        hasStrength(job.sender.strength, "bound") &&
+        !isSentTwice(job),
+    ),
+  ).map(atCheapestPrinter);
+
+/** Lists the jobs that a card tap leaves waiting because a quota or a budget lacks, so that its result names them. */
+export const listAutomaticShortages = (visit: UserSession): RunJobOutcome[] =>
+  listRowsForCard(visit).flatMap((row) => {
+    const { answer, printer } = offerOf(row) ?? {};
+    if (!printer || !isRefusal(answer) || !isShortage(answer)) return [];
+    const { job, ticket } = row;
+    return { order: { job: job.id, title: job.title, printer, ticket, impressions: 0 }, problem: answer };
+  });
+
+/** Builds release requests without a shown price, for jobs that print without the user seeing one. */
+export const toUnpricedOrders = (rows: readonly Row[]): ConfirmedJob[] =>
+  rows.flatMap(orderOf).map(({ shown: _shown, effect: _effect, ...order }) => order);
+
+/** Starts the next release, or shows the result if there is none. */
+function advanceRun(turn: Transition, visit: UserSession, run: PrintRun): State {
+  const next = turn.advance(run);
+  if (next) return { name: "releasing", visit, run: next };
+  return turn.fetch({ name: "result", visit, run, since: turn.now, automatic: run.byCard ?? false });
+}
+
+type Outcome =
+  | { readonly settled: Extract<RunJobOutcome, { settled: unknown }>["settled"] }
+  | { readonly problem: Problem }
+  | { readonly kept: true };
+
+const withOutcome = ({ current: _, ...run }: PrintRun, order: ConfirmedJob, outcome: Outcome): PrintRun => ({
+  ...run,
+  ended: [...run.ended, { order, ...outcome }],
+});
+
+/** Returns the new price and rule effect, if a release was refused because one of them has changed. */
+function changedTermsOf(
+  problem: Problem,
+): Pick<StateNamed<"price-changed">, "total" | "effect" | "cutOff"> | undefined {
+  const { total, effect, cutOff } =
+    ("refused" in problem && problem.refused === "price-changed" && problem.with) || {};
+  if (typeof total !== "number" || !Number.isSafeInteger(total)) return undefined;
+  return {
+    total: money(total),
+    ...(typeof effect === "string" ? { effect } : {}),
+    ...(cutOff ? { cutOff: true } : {}),
+  };
+}
+
+/** Returns the question that the document's owner must answer, if that is why a release was refused. */
+function questionOf(
+  turn: Transition,
+  problem: Problem,
+  { job }: ConfirmedJob,
+): Pick<StateNamed<"question">, "text" | "activities" | "field"> | undefined {
+  if (!("refused" in problem)) return undefined;
+  if (problem.refused === "rule-asks") return { text: String(problem.with?.["message"] ?? "") };
+  if (problem.refused === "job-field-needed") {
+    const field = String(problem.with?.["field"] ?? "");
+    return {
+      text: String(problem.with?.["name"] ?? ""),
+      field,
+      activities: searchActivities(turn, job, { search: "", from: 0, field }),
+    };
+  }
+  return problem.refused === "activity-needed"
+    ? { text: "", activities: searchActivities(turn, job, { search: "", from: 0 }) }
+    : undefined;
+}
+
+const searchActivities = (
+  turn: Transition,
+  job: ConfirmedJob["job"],
+  { search, from, field }: Pick<ActivitySearch, "search" | "from"> & { readonly field?: string | undefined },
+): ActivitySearch => ({
+  found: [],
+  total: 0,
+  search,
+  from,
+  id: turn.request({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
+});
+
+function answerForKey(
+  { activities, field, order }: StateNamed<"question">,
+  key: TerminalKey,
+): JobAnswer | undefined {
+  if (!activities) return key === "enter" ? { agreed: true } : undefined;
+  const activity = activities.found[Number(key) - 1]?.name;
+  if (activity === undefined) return undefined;
+  return field === undefined ? { activity } : { fields: { ...order.jobAnswer?.fields, [field]: activity } };
+}
+
+/** Requests the next page of activities, wrapping around to the first. */
+function nextActivities(
+  turn: Transition,
+  state: StateNamed<"question">,
+  { search, from, total }: ActivitySearch,
+): State {
+  const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
+  return {
+    ...state,
+    activities: searchActivities(turn, state.order.job, { search, from: next, field: state.field }),
+  };
+}
+
+type ReleaseInput = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
+
+/**
+ * Updates a print run (one user's jobs, printed in turn) when one of its jobs reports progress, ends or
+ * fails. Returns undefined if the input is not about the job that is currently printing.
+ */
+function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undefined {
+  const { current } = run;
+  if (!current || current.id !== input.id) return undefined;
+  switch (input.name) {
+    case "ended": {
+      const ended = withOutcome(run, current.order, { settled: input.settled });
+      // The documents that follow a rest wait with it, and are not sent into the jam.
+      return input.settled.rest
+        ? run.left.reduce<PrintRun>((kept, order) => withOutcome(kept, order, { kept: true }), {
+            ...ended,
+            left: [],
+          })
+        : ended;
+    }
+    case "failed":
+      return withOutcome(run, current.order, { problem: input.problem });
+    case "progress":
+      return { ...run, current: { ...current, progress: input.progress } };
+    default:
+      return unreachable(input);
+  }
+}
+
+/** Handles a release's progress, end or failure while its user is signed in. */
+function handleReleaseInput(
+  turn: Transition,
+  state: StateNamed<"releasing"> | StateNamed<"stopped">,
+  input: ReleaseInput,
+): State {
+  const { visit } = state;
+  const run = applyReleaseInput(state.run, input);
+  if (!run) return state;
+  // If the user has walked away, ask no questions, because the next person would answer them; the document
+  // stays held.
+  const isAway = hasWalkedAway(turn, state);
+  if (input.name === "failed" && !isAway) {
+    const terms = changedTermsOf(input.problem);
+    const order = state.run.current?.order;
+    if (terms && order && (order.shown !== undefined || terms.cutOff))
+      return {
+        name: "price-changed",
+        visit,
+        run: withoutCurrent(state.run),
+        order,
+        ...terms,
+        since: turn.now,
+      };
+  }
+  const currentOrder = state.run.current?.order;
+  const question =
+    input.name === "failed" && currentOrder && !isAway
+      ? questionOf(turn, input.problem, currentOrder)
+      : undefined;
+  if (question && currentOrder)
+    return {
+      name: "question",
+      visit,
+      run: withoutCurrent(state.run),
+      order: currentOrder,
+      ...question,
+      since: turn.now,
+    };
+  // Nobody pressed a key here, so the owner may be at another printer. Their list must not stay open.
+  const hasLeftRest = state.name === "stopped" && input.name === "ended" && input.settled.rest !== undefined;
+  if (hasLeftRest && !isAway) return advanceRun(turn, encryptSession(turn, visit), run);
+  if (!run.current) return isAway ? continueInBackground(turn, state, run) : advanceRun(turn, visit, run);
+  if (run.current.progress?.state === "stopped" && !run.current.stopping) {
+    const since = state.name === "stopped" ? state.since : turn.now;
+    return requestRestPrices(turn, { name: "stopped", visit, run, since });
+  }
+  return isAway ? continueInBackground(turn, state, run) : { name: "releasing", visit, run };
+}
+
+/**
+ * Whether to offer the user the option of cancelling a print. It is offered once the printer has been stopped
+ * for long enough, which is decided by the code that sends jobs to printers.
+ */
+export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
+
+/**
+ * Whether the printer has stopped and the terminal has been idle for so long that the next key press might
+ * come from another person.
+ */
+export const isDeserted = (state: State, now: number): state is StateNamed<"stopped"> =>
+  state.name === "stopped" && now >= state.visit.touchedAt + inactivityMsFor(state.visit);
+
+/**
+ * Cancels the print. If the job's owner seems to have left the terminal, the person who cancels sees only how
+ * this job ends, and none of the owner's other data.
+ */
+export function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
+  const { visit } = state;
+  const run = turn.stop(state.run);
+  if (!isDeserted(state, turn.now)) return { name: "releasing", visit, run };
+  return {
+    name: "releasing",
+    visit: encryptSession(turn, visit),
+    run: { ...run, ended: [] },
+  };
+}
+
+const encryptSession = ({ now }: Transition, { person }: UserSession): UserSession => ({
+  ...newUserSession(person, now),
+  sealed: true,
+});
+
+const withoutCurrent = ({ current: _, ...run }: PrintRun): PrintRun => run;
+
+/**
+ * Says whether the user has walked away from a stopped printer. If so, the user is signed out when the
+ * printer resumes, so that the next person does not see the user's job list.
+ */
+const hasWalkedAway = (turn: Transition, state: StateNamed<"releasing"> | StateNamed<"stopped">): boolean =>
+  state.name === "stopped" &&
+  turn.now >= state.visit.touchedAt + inactivityMsFor(state.visit) + countdownMsFor(state.visit);
+
+function continueInBackground(
+  turn: Transition,
+  { visit }: { readonly visit: UserSession },
+  run: PrintRun,
+): State {
+  const next = run.current ? run : turn.advance(run);
+  return turn.leave(next ? { name: "releasing", visit, run: next } : { name: "list", visit });
+}
+
+/**
+ * Removes the printed jobs from the list before it is fetched again, so that a digit cannot select one of
+ * them.
+ */
+function withoutPrinted(visit: UserSession, run: PrintRun): UserSession {
+  const printed = new Set(
+    run.ended.flatMap((ended) => ("settled" in ended && !ended.settled.heldAgain ? [ended.order.job] : [])),
+  );
+  return { ...visit, rows: visit.rows.filter(({ job }) => !printed.has(job.id)) };
+}
+
+/**
+ * Returns when the session ends after a print; no input delays that. There is more time if something did not print
+ * as expected, or if a visitor has change to take.
+ */
+export function resultEndOf({ visit, run, since }: StateNamed<"result">): number {
+  const isComplete = run.ended.every(
+    (each) => "settled" in each && each.settled.impressions >= each.order.impressions,
+  );
+  const needsTime = !isComplete || (visit.person.guest && visit.coins);
+  return since + (needsTime ? inactivityMsFor(visit) : 0) + countdownMsFor(visit);
+}
+
+/** Leads from the result of a print to the list, after any messages that are still unread. */
+export function showList(turn: Transition, visit: UserSession): State {
+  const opened = toWelcomeState(turn, visit);
+  return opened.name === "list" ? turn.fetch(opened) : opened;
+}
+
+export const releasingMoves: TransitionTable<
+  "releasing" | "stopped" | "price-changed" | "question" | "result"
+> = {
+  releasing: {
+    progress: handleReleaseInput,
+    ended: handleReleaseInput,
+    failed: handleReleaseInput,
+    key: (turn, state, { key }) => (key === "back" ? turn.leave(state) : state),
+  },
+  stopped: {
+    priced: (_turn, state, input) => withRestPrices(state, input),
+    progress: handleReleaseInput,
+    ended: handleReleaseInput,
+    failed: handleReleaseInput,
+    key: (turn, state, { key }) => {
+      if (key === "back") return turn.leave(state);
+      if (key === "3" && state.run.current?.progress?.resumable) return stopPrinting(turn, state);
+      return key === "2" && mayStop(state.run) ? stopPrinting(turn, state) : state;
+    },
+    tick: (turn, state) => (turn.now >= state.since + stopGiveUpMs ? turn.leave(state) : state),
+  },
+  "price-changed": {
+    key: (turn, state, { key }) => {
+      const { visit, run, order, total, effect, since } = state;
+      const skipped = withOutcome(run, order, { kept: true });
+      // Let a digit key select a job as on the job list, but only if no further jobs are waiting to be
+      // printed in this print run.
+      const again = run.left.length === 0 ? restartSelection(withoutPrinted(visit, run), key) : undefined;
+      if (again) return turn.fetch(again);
+      if (key === "back") return advanceRun(turn, visit, skipped);
+      if (key !== "enter" || turn.now < since + readingMs) return state;
+      return advanceRun(turn, visit, {
+        ...run,
+        left: [{ ...order, shown: total, ...defined({ effect }) }, ...run.left],
+      });
+    },
+  },
+  question: {
+    key: (turn, state, { key }) => {
+      const { visit, run, order, since } = state;
+      if (key === "back") return advanceRun(turn, visit, withOutcome(run, order, { kept: true }));
+      if (key === "0" && state.activities && state.activities.total > choicesOnPage)
+        return nextActivities(turn, state, state.activities);
+      const jobAnswer = turn.now < since + readingMs ? undefined : answerForKey(state, key);
+      return jobAnswer
+        ? advanceRun(turn, visit, {
+            ...run,
+            left: [{ ...order, jobAnswer: { ...order.jobAnswer, ...jobAnswer } }, ...run.left],
+          })
+        : state;
+    },
+    search: (turn, state, { text }) =>
+      state.activities
+        ? {
+            ...state,
+            activities: searchActivities(turn, state.order.job, {
+              search: text,
+              from: 0,
+              field: state.field,
+            }),
+          }
+        : state,
+    activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
+  },
+  result: {
+    changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
+    listed: (turn, state, input) =>
+      input.id === state.visit.listing ? { ...state, visit: applyListing(turn, state.visit, input) } : state,
+    priced: (turn, state, { id, prices, elsewhere }) => {
+      if (id !== state.visit.pricing) return state;
+      const visit = withPrices(state.visit, prices, elsewhere);
+      const rest = offerRest(visit, state.run);
+      if (rest) return rest;
+      // If the card tap started printing automatically, also print the jobs that were still being analysed at
+      // the time of the tap. Jobs that were already tried are printed again only if the user confirms.
+      const tried = new Set(state.run.ended.map(({ order }) => firstPartOf(order.job)));
+      const fresh = state.automatic
+        ? listAutomaticRows(visit).filter(
+            (row) => !tried.has(firstPartOf(row.job.id)) && !isCheaperElsewhere(row),
+          )
+        : [];
+      return fresh.length === 0
+        ? { ...state, visit }
+        : advanceRun(turn, visit, { ...state.run, left: toUnpricedOrders(fresh) });
+    },
+    key: (turn, state, { key }) => {
+      const { visit, since } = state;
+      const isDone = key === "enter" && visit.rows.length === 0;
+      if (key === "back" || (isDone && !visit.copier)) return signOutWithChange(turn, state);
+      // A # that was pressed once too often for the print must not open the copier.
+      if (isDone && turn.now < since + readingMs) return state;
+      if (isDone || key === copyKeyOf(visit)) return openCopier(turn, visit) ?? state;
+      if (key === "enter") return showList(turn, visit);
+      const again = restartSelection(visit, key);
+      return again && chosenRows(again.visit).length > 0 ? turn.fetch(again) : state;
+    },
+  },
+};
+
+/**
+ * Users can leave the terminal while their jobs are still printing. This passes a job's progress or result to
+ * those background print runs. Returns true if the input belonged to one of them.
+ */
+export function applyToBackgroundRuns(turn: Transition, input: Input): boolean {
+  if (input.name !== "progress" && input.name !== "ended" && input.name !== "failed") return false;
+  const found = turn.background.find((run) => run.current?.id === input.id);
+  const after = found && applyReleaseInput(found, input);
+  if (!found || !after) return false;
+  const next = after.current ? after : turn.advance(after);
+  if (next && !after.current) turn.unwatched(next);
+  turn.background = turn.background.flatMap((run) => (run !== found ? [run] : next ? [next] : []));
+  return true;
+}

@@ -1,0 +1,51 @@
+// Lets the console price a profile that is still being typed, with the functions that charge for prints.
+
+import { type Quote, quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
+import { type Ink, type PricedSize, ratesOf, type Tariff } from "#domain/jobs/charges/size-price.ts";
+import { packCounts, plainTicket } from "#domain/jobs/document.ts";
+import { applyPermille } from "#domain/money/money.ts";
+
+export {
+  type Ink,
+  inks,
+  type PricedSize,
+  pricedSizes,
+  toTariffKey,
+} from "#domain/jobs/charges/size-price.ts";
+
+/** Prices as the API has them, with plain numbers. */
+export interface PlainPrices extends Record<"mono" | "color" | "duplex" | "sheet", number> {
+  readonly sizes: UserPrices["sizes"];
+  readonly tariff?: Tariff<number>;
+  readonly group?: NonNullable<UserPrices["group"]>;
+}
+
+export interface SampleDocument extends Record<"mono" | "color", number> {
+  readonly size?: "a3";
+  readonly isDuplex?: boolean;
+}
+
+export function quoteSample(prices: PlainPrices, { mono, color, size, isDuplex }: SampleDocument): Quote {
+  const pages = packCounts([
+    { color: false, size: size ?? "a4", count: mono },
+    { color: true, size: size ?? "a4", count: color },
+  ]);
+  const sides = isDuplex ? "two-sided-long-edge" : "one-sided";
+  return quoteDocument(
+    { pages, copiesInside: 1, engine: "" },
+    { ...plainTicket, sides },
+    prices as UserPrices,
+  );
+}
+
+/** Returns the price of one side, or undefined for a size that has neither a price nor a factor. */
+export function findSidePrice(
+  prices: PlainPrices,
+  size: PricedSize,
+  ink: Ink,
+  isDuplex: boolean,
+): number | undefined {
+  const rates = ratesOf(prices as UserPrices, ink, isDuplex);
+  const rate = rates.of(size) ?? (size === "a4" ? rates.a4 : undefined);
+  return rate && applyPermille(rate.unitPrice, rate.permille, rate.duplex ?? 1000);
+}

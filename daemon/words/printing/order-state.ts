@@ -1,0 +1,20 @@
+// Names the state of a print room order for its operators.
+import type { OrderState } from "#domain/jobs/print-room-order.ts";
+
+interface ListedOrder {
+  readonly state: OrderState;
+  readonly stopped?: boolean;
+  /** What was printed before a stop. */
+  readonly part?: object;
+}
+
+export function orderStateKeyOf({
+  state,
+  stopped,
+  part,
+}: ListedOrder): `order.state.${OrderState | "stopped" | "rest-canceled"}` {
+  if (stopped) return "order.state.stopped";
+  return part && (state === "refused" || state === "canceled")
+    ? "order.state.rest-canceled"
+    : `order.state.${state}`;
+}

@@ -1,0 +1,118 @@
+// Tests that a page which only stands in for a document is refused, and that similar real documents are not.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { deflateSync } from "node:zlib";
+import { PDFDocument } from "@cantoo/pdf-lib";
+import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { detectOfficeProtection } from "#printing/documents/convert/office/office-flaw.ts";
+import { createHeldDocument, type HeldDocument } from "#printing/documents/inspect/held-document.ts";
+import { inspectDefaults } from "#printing/documents/inspect/inspection-limits.ts";
+import { inspectPdf } from "#printing/documents/inspect/pdf/pdf.ts";
+import { loadPdfium } from "#printing/documents/inspect/pdf/pdf-pdfium.ts";
+import { flatTree, pdfBytes, stream } from "#test/fixtures/pdf-bytes.ts";
+
+const pdfium = loadPdfium();
+
+function hold(bytes: Uint8Array): HeldDocument {
+  const document = createHeldDocument(undefined);
+  document.append(bytes);
+  return document;
+}
+
+/** Returns the number of pages, or the refusal, which must come before any engine is chosen. */
+async function inspect(bytes: Uint8Array): Promise<RefusalCode | number> {
+  const engines: string[] = [];
+  const found = await inspectPdf(hold(bytes), {
+    settings: inspectDefaults,
+    poppler: undefined,
+    pdfium: () => pdfium,
+    avoid: undefined,
+    trying: (engine) => engines.push(engine),
+  });
+  if (!isRefusal(found)) return found.pages.length;
+  assert.deepEqual(engines, []);
+  return found.refused;
+}
+
+const formSettings = (value: string): Buffer =>
+  stream(deflateSync(`<config><dynamicRender\n>${value}</dynamicRender\n></config>`), "/Filter/FlateDecode");
+
+function buildPdf(catalog: string, { pages = 1, page = "", trailer = "" } = {}): Buffer {
+  const objects = flatTree(Array(pages).fill("9 9 50 50 re f"), { page: `/MediaBox[0 0 595 842]${page}` })
+    .set(1, `<</Type/Catalog/Pages 2 0 R${catalog}>>`)
+    .set(20, formSettings("required"))
+    .set(21, formSettings("forbidden"))
+    .set(22, stream("content"))
+    .set(23, "<</Kids[23 0 R]>>");
+  return pdfBytes({ objects, trailer });
+}
+
+const form = (xfa: string): string => `/AcroForm<</Fields[]/XFA ${xfa}>>`;
+const dynamicForm = `/NeedsRendering true${form("22 0 R")}`;
+const field = (corners: string) => ({ page: `/Annots[<</Subtype/Widget/Rect[${corners}]>>]` });
+const attached = (relationship: string): string =>
+  `/Names<</EmbeddedFiles<</Kids[<</Names[(a)<</F(a)/EF<</F 22 0 R>>/AFRelationship/${relationship}>>]>>]>>>>`;
+const collection = (entries: string): string => `/Collection<<${entries}>>${attached("Unspecified")}`;
+
+const samples: readonly (readonly [name: string, bytes: Buffer, expected: RefusalCode | number])[] = [
+  ["a dynamic form", buildPdf(dynamicForm), "document-dynamic-form"],
+  ["a certified dynamic form", buildPdf(dynamicForm, field("0 0 0 0")), "document-dynamic-form"],
+  [
+    "a form with dynamic settings",
+    buildPdf(form("[(preamble)22 0 R(config)20 0 R]")),
+    "document-dynamic-form",
+  ],
+  ["a portfolio", buildPdf(collection("/View/T")), "document-portfolio"],
+  ["a portfolio that opens on a file", buildPdf(collection("/View/H/D(a)")), "document-portfolio"],
+  [
+    "an unencrypted wrapper",
+    buildPdf(`/Collection<<>>${attached("EncryptedPayload")}`),
+    "document-protected",
+  ],
+  ["a static form", buildPdf(form("21 0 R")), 1],
+  ["a dynamic form with fields on its page", buildPdf(dynamicForm, field("9 9 90 30")), 1],
+  ["a flattened form", buildPdf("/NeedsRendering true"), 1],
+  ["a Factur-X invoice", buildPdf(`/PageMode/UseAttachments${attached("Alternative")}`), 1],
+  ["an article that lists its attachments", buildPdf(collection("/View/D"), { pages: 3 }), 3],
+  ["a page that hides its attachments", buildPdf(collection("/View/H")), 1],
+  ["a page with a circular list of attachments", buildPdf("/Names<</EmbeddedFiles 23 0 R>>"), 1],
+];
+
+for (const [name, bytes, expected] of samples)
+  test(`${name} ${typeof expected === "number" ? "prints" : "is refused"}, also in encrypted object streams`, async () => {
+    assert.equal(await inspect(bytes), expected);
+    const packed = await PDFDocument.load(bytes);
+    packed.encrypt({ ownerPassword: "owner", userPassword: "" });
+    assert.equal(await inspect(await packed.save({ useObjectStreams: true })), expected);
+  });
+
+test("nobody is asked for the password of a PDF that needs a rights server or a certificate", async () => {
+  for (const trailer of [
+    "/Wrapper<</Type/MicrosoftIRMServices>>",
+    "/Encrypt<</Filter/MicrosoftIRMServices/V 4>>",
+    "/Encrypt<</Filter/Adobe.PubSec/V 4>>",
+  ])
+    assert.equal(await inspect(buildPdf("", { trailer })), "document-protected", trailer);
+});
+
+/** Builds a compound file of a header, a directory with these empty streams, and an allocation table. */
+function buildCompoundFile(...names: readonly string[]): HeldDocument {
+  const bytes = Buffer.alloc(3 * 512).fill(0xff, 2 * 512);
+  bytes.write("d0cf11e0a1b11ae1", "hex");
+  bytes.writeUInt16LE(9, 30);
+  bytes.writeUInt32LE(1, 76);
+  for (const [i, name] of names.entries()) {
+    const entry = bytes.subarray(512 + 128 * i);
+    entry.writeUInt16LE(entry.write(`${name}\0`, "utf16le"), 64);
+    entry.writeUInt8(2, 66);
+  }
+  return hold(bytes);
+}
+
+test("an Office file under rights management is told from one with a password", () => {
+  const detect = (...names: string[]) => detectOfficeProtection(buildCompoundFile(...names));
+  assert.equal(detect("WordDocument", "\tDRMContent"), "document-protected");
+  assert.equal(detect("EncryptedPackage", "DRMEncryptedDataSpace"), "document-protected");
+  assert.equal(detect("EncryptedPackage", "StrongEncryptionDataSpace"), "document-locked");
+  assert.equal(detect("WordDocument"), undefined);
+});

@@ -1,0 +1,157 @@
+// Tests that every refusal and fault has a status code for each protocol. Each must also have a message for
+// the user that says whether anything was printed or charged.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { test } from "node:test";
+import { money } from "#domain/money/money.ts";
+import { type RefusalCode, refuse } from "#domain/refusal.ts";
+import { en, type Key } from "#words/en.ts";
+import { fr } from "#words/fr.ts";
+import { faultHttpStatus, faultIppStatus, faultSentence, faults } from "#words/problems/faults.ts";
+import { ippStatuses } from "#words/problems/refusal-entry.ts";
+import { refusalSentence, selectingFacts } from "#words/problems/refusal-sentence.ts";
+import { refusalHttpStatus, refusalIppStatus, refusals } from "#words/problems/refusals.ts";
+import { isKey, languages } from "#words/say.ts";
+import type { Text } from "#words/shape.ts";
+
+const codes = Object.keys(refusals) as RefusalCode[];
+const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
+const catalogues: readonly Readonly<Record<Key, Text>>[] = [en, fr];
+const placeholdersOf = (text: Text): string[] => {
+  const forms = typeof text === "string" ? text : Object.values(text).join("");
+  return [...new Set(Array.from(forms.matchAll(/\{(\w+)\}/g), (match) => match[1] ?? ""))].sort();
+};
+
+test("each error message has exactly the placeholders declared for it, and each error has a fallback message with none", () => {
+  for (const code of codes) {
+    const { sentences } = refusals[code];
+    assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
+    for (const { needs, key } of sentences)
+      for (const catalogue of catalogues) {
+        const shown = needs.filter((fact) => !selectingFacts.has(fact));
+        assert.deepEqual(placeholdersOf(catalogue[key]), shown.toSorted(), `${code}: ${key}`);
+      }
+  }
+});
+
+test("the over-quota message has a singular form, and suggests printing fewer pages only if some quota remains", () => {
+  const sentenceFor = (pages: number) => refusalSentence("en", refuse("quota-reached", { pages }), "EUR");
+  assert.deepEqual([2, 1, 0].map(sentenceFor), [
+    "You have 2 pages left. Print fewer pages.",
+    "You have 1 page left. Print fewer pages.",
+    "The quota is used up for now.",
+  ]);
+});
+
+test("every error message belongs to exactly one registered code", () => {
+  const usedKeys = [
+    ...codes.flatMap((code) => refusals[code].sentences.map(({ key }) => key)),
+    ...Object.keys(faults).map((code) => `fault.${code}`),
+  ];
+  const written = Object.keys(en).filter((key) => /^(refused|fault)\./.test(key));
+  assert.deepEqual(usedKeys.toSorted(), written.toSorted());
+});
+
+test("every error is shown in full sentences, without its code", () => {
+  for (const language of languages) {
+    const texts = [
+      ...codes.map((code) => refusalSentence(language, refuse(code), "EUR")),
+      ...(Object.keys(faults) as (keyof typeof faults)[]).map((code) => faultSentence(language, code)),
+    ];
+    for (const text of texts) {
+      assert.match(text, /^\p{Lu}.*[.!?]$/su, text);
+      assert.doesNotMatch(text, /[a-z]+-[a-z]+-[a-z]+|error occurred|une erreur est survenue|\{/i, text);
+    }
+  }
+});
+
+test("the low-credit message says how much is missing", () => {
+  const refusal = refuse("account-limit-reached", { missing: money(4_000), account: "user.1" });
+  assert.equal(
+    normalizeSpaces(refusalSentence("fr", refusal, "EUR")),
+    "Crédit insuffisant : il manque 0,40 €.",
+  );
+  assert.equal(
+    normalizeSpaces(refusalSentence("en", refusal, "EUR")),
+    "Not enough credit. You need €0.40 more.",
+  );
+});
+
+test("an error message names the printer, item or time concerned, and uses a general sentence if that detail is missing", () => {
+  assert.match(
+    refusalSentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
+    /copieur-1 peut l'imprimer/,
+  );
+  assert.match(
+    refusalSentence("fr", refuse("document-format-not-supported", { other: "" }), "EUR"),
+    /en PDF/,
+  );
+  assert.match(
+    refusalSentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"),
+    /^There is no price profile “gold”\./,
+  );
+  assert.match(
+    refusalSentence("en", refuse("no-such-thing", { kind: "personal queue", name: "" }), "EUR"),
+    /^There is no such personal address\./,
+  );
+  assert.match(
+    refusalSentence(
+      "en",
+      refuse("no-such-thing", {
+        kind: "device",
+        name: "simulated-keypad",
+        settings: "devices: { simulated: true }",
+      }),
+      "EUR",
+    ),
+    /^This terminal has no device “simulated-keypad”\..* Add devices: \{ simulated: true \} and that driver to the settings/,
+  );
+  assert.match(
+    refusalSentence("fr", refuse("locked", { until: Date.UTC(2026, 10, 22, 13, 5) }), "EUR", "Europe/Paris"),
+    /Réessayez à 14:05\./,
+  );
+  assert.match(
+    normalizeSpaces(refusalSentence("fr", refuse("bad-input", { field: "copies", detail: "1–999" }), "EUR")),
+    /^« copies » n'est pas valide : 1–999\./,
+  );
+});
+
+test("every validation error used in the code has a message", () => {
+  const daemon = new URL("../../../../daemon/", import.meta.url);
+  const files = readdirSync(daemon, { recursive: true, encoding: "utf8" }).filter(
+    (name) => name.endsWith(".ts") && !name.startsWith("words/"),
+  );
+  const given = files.flatMap((name) =>
+    [
+      ...readFileSync(new URL(name, daemon), "utf8").matchAll(
+        /(?:"bad-input", \{[^}]*detail: |badInput\([^,]*,\s*)"([^"]+)"/g,
+      ),
+    ].map((match) => match[1]),
+  );
+  assert.ok(given.length > 15, "the code is read");
+  assert.deepEqual(
+    given.filter((detail) => !isKey(`detail.${detail}`)),
+    [],
+  );
+});
+
+test("our IPP status names and numbers match another implementation's", () => {
+  const theirs = createRequire(import.meta.url)("ipp").statusCodes as Record<string, number>;
+  const compared = Object.entries(ippStatuses).filter(([name]) => theirs[name] !== undefined);
+  assert.ok(compared.length >= 15, "the other implementation knows most of them");
+  for (const [name, number] of compared) assert.equal(theirs[name], number, name);
+});
+
+test("an error with an HTTP 4xx status is a client error in IPP too, and a system failure is a server error in both", () => {
+  for (const code of codes) {
+    assert.ok(refusalIppStatus(code) >= 0x0400 && refusalIppStatus(code) <= 0x050c, code);
+    assert.ok(refusalHttpStatus(code) >= 400 && refusalHttpStatus(code) < 600, code);
+    if (refusalHttpStatus(code) < 500)
+      assert.ok(refusalIppStatus(code) < 0x0500, `${code} is the client's over HTTP`);
+  }
+  for (const code of Object.keys(faults) as (keyof typeof faults)[]) {
+    assert.ok(faultHttpStatus(code) >= 500, code);
+    assert.ok(faultIppStatus(code) >= 0x0500, code);
+  }
+});

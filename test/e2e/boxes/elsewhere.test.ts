@@ -1,0 +1,147 @@
+// Tests a job sent to one box and released at another: its document is transferred, it is printed and charged
+// once, and no copy remains.
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
+import { needs } from "#test/setup/tools.ts";
+import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
+import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  releaseWithCard,
+  releaseWithRetries,
+  waitForPricedJobs,
+  waitForScreen,
+} from "../support/hall.ts";
+
+const skip = needs("etcd");
+/** Timeout that allows for three boxes and three etcds on two cores, next to another test. */
+const timeoutMs = 240_000;
+
+const listSpoolFiles = async (boxes: Boxes, i: number): Promise<string[]> =>
+  (await readdir(join(boxes.all[i]?.data ?? "", "spool"))).filter((name) =>
+    /\.(job|delivery|handed)$/.test(name),
+  );
+
+/** Returns the charges that the box lists. */
+const fetchCharges = async ({ client }: TestBox): Promise<readonly unknown[]> =>
+  (await client.call("GET /api/v1/ledger/entries", { query: { kind: "charge" } })).entries;
+
+const waitForEmptySpools = (boxes: Boxes): Promise<unknown> =>
+  until(
+    async () => (await Promise.all(boxes.all.map((_, i) => listSpoolFiles(boxes, i)))).flat().length === 0,
+    "no copy is left",
+  );
+
+test("a job sent to one box and released at another is printed and charged once", {
+  skip,
+  timeout: timeoutMs,
+}, async () => {
+  await using boxes = await startBoxes(["hosted", "hosted", "hosted"]);
+  const printer = await startFakePrinter();
+  try {
+    await furnishBox(boxes.at(0), printer.uri);
+    // Form a cluster of one voter and two observers; observers can print just as voters can.
+    await formCluster(boxes, 1);
+    let sent = 0;
+    for (const [at, to] of [
+      [0, 1],
+      [2, 0],
+    ] as const) {
+      const before = (await fetchUser(boxes.at(0))).balance;
+      await printJob(boxes.at(at).ready.ipp, buildCalibrationPdf("Homework"));
+      await until(async () => (await fetchHeldJobs(boxes.at(to))).length === 1, "the other box knows of it");
+      await waitForPricedJobs(boxes.at(to), 1);
+      await releaseWithCard(boxes.at(to));
+      await until(
+        async () =>
+          (await fetchUser(boxes.at(0))).balance < before && (await fetchUser(boxes.at(0))).reserved === 0,
+        "it is charged",
+      );
+      assert.equal(before - (await fetchUser(boxes.at(0))).balance, 3_000);
+      assert.equal(printer.jobs.length, ++sent, "it came out once");
+      for (const { name, box } of boxes.all)
+        await until(async () => (await fetchCharges(box)).length === sent, `the books of ${name} tell of it`);
+      await waitForEmptySpools(boxes);
+    }
+  } finally {
+    await printer.close();
+  }
+});
+
+test("a job released at two boxes prints once, and one from an unreachable box only if it was replicated", {
+  skip,
+  timeout: timeoutMs,
+}, async () => {
+  await using boxes = await startBoxes(["own", "own", "hosted"], ["spool: { secondCopyOn: [box3] }"]);
+  const printer = await startFakePrinter();
+  try {
+    await furnishBox(boxes.at(0), printer.uri);
+    await formCluster(boxes, 3);
+    await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Homework"));
+    const [job] = await waitForPricedJobs(boxes.at(2), 1);
+    await waitForPricedJobs(boxes.at(1), 1);
+    const params = { job: job?.id ?? assert.fail() };
+    const ask = (i: number) =>
+      boxes
+        .at(i)
+        .client.call("POST /api/v1/jobs/{job}/release", {
+          params,
+          once: `release-at-${i}`,
+          body: { printer: "hall" },
+        })
+        .then(
+          () => "printed" as const,
+          () => "refused" as const,
+        );
+    const answers = await Promise.all([ask(1), ask(2)]);
+    assert.deepEqual(answers.sort(), ["printed", "refused"]);
+    await until(async () => (await fetchUser(boxes.at(0))).balance === 47_000, "it is charged once");
+    assert.equal(printer.jobs.length, 1);
+    await waitForEmptySpools(boxes);
+
+    await printJob(boxes.at(1).ready.ipp, buildCalibrationPdf("Later"));
+    await waitForPricedJobs(boxes.at(0), 1);
+    process.kill(boxes.at(1).pid, "SIGSTOP");
+    const away = await until(
+      async () => (await fetchHeldJobs(boxes.at(0)))[0]?.away,
+      "the list says that its box is away",
+    );
+    assert.equal(away.box, "box2");
+    assert.ok(away.seenAt, "and when it answered last");
+    await releaseWithRetries(boxes.at(0));
+    await waitForScreen(boxes.at(0), /on another box, which doesn't answer/);
+    await until(async () => (await fetchUser(boxes.at(0))).reserved === 0, "nothing stays reserved");
+    assert.equal((await fetchUser(boxes.at(0))).balance, 47_000);
+    assert.equal(printer.jobs.length, 1);
+    process.kill(boxes.at(1).pid, "SIGCONT");
+    await until(async () => (await fetchHeldJobs(boxes.at(0)))[0]?.away === undefined, "it is back");
+    await releaseWithCard(boxes.at(0));
+    await until(async () => (await fetchUser(boxes.at(0))).balance === 44_000, "and now it is printed");
+    assert.equal(printer.jobs.length, 2);
+    await waitForEmptySpools(boxes);
+
+    await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Kept twice"));
+    await until(
+      async () => (await fetchHeldJobs(boxes.at(1)))[0]?.copyOn === "box3",
+      "another box has a copy",
+    );
+    await waitForPricedJobs(boxes.at(1), 1);
+    await boxes.cutPower(0);
+    await releaseWithRetries(boxes.at(1));
+    await until(
+      async () => (await fetchUser(boxes.at(1))).balance === 41_000,
+      "it is printed from the copy, and charged",
+    );
+    assert.equal(printer.jobs.length, 3, "it came out once");
+    await boxes.restart(0);
+    await waitForEmptySpools(boxes);
+    assert.equal((await fetchUser(boxes.at(0))).balance, 41_000);
+  } finally {
+    await printer.close();
+  }
+});

@@ -1,0 +1,174 @@
+// Tests opening the cluster of a previous release, one of whose boxes was cut off and has a journal to book.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { userAccount } from "#domain/ids.ts";
+import { isMoneyRow } from "#domain/money/ledger.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { derivePrinterUuid } from "#ipp/server/printer/identity.ts";
+import { textOf } from "#ipp-protocol/build.ts";
+import { operations } from "#ipp-protocol/codes.ts";
+import { systemClock } from "#runtime/clock.ts";
+import { loadFileKey } from "#runtime/crypto/file-key.ts";
+import { openSecrets } from "#runtime/crypto/secrets.ts";
+import { systemRandom } from "#runtime/random.ts";
+import { listedSecretsFrom } from "#state/feature-levels.ts";
+import { password } from "#test/daemon/http/api-fixture.ts";
+import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
+import { type ReleasedCluster, releasedConfig, timeOf } from "#test/released/released-data.ts";
+import { proxyLinks } from "#test/rig/proxies.ts";
+import { Site, until } from "#test/rig/site.ts";
+import { copyWorkingTree } from "#test/rig/upgrade/next-version.ts";
+import { needs } from "#test/setup/tools.ts";
+import type { TestBox } from "../support/box-process.ts";
+import { ApiBrowser, outcomeOf } from "../support/browser/api-browser.ts";
+import { listTextsInFiles } from "../support/file-search.ts";
+import { fetchUser } from "../support/hall.ts";
+
+const folder = join(import.meta.dirname, "../../released");
+const run = promisify(execFile);
+const observer = 2;
+const sharedName = "print.school.example";
+
+for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
+  const name = basename(archive, ".tar.gz");
+  const held = JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")) as ReleasedCluster;
+
+  test(`the boxes of release ${name} find each other, book the journal once, and finish the upgrade`, {
+    skip: needs("etcd", "faketime", "tar"),
+    timeout: 600_000,
+  }, async () => {
+    await using today = await copyWorkingTree();
+    const links = proxyLinks();
+    const isExposed = held.level < listedSecretsFrom;
+    await using site = await Site.start({
+      boxes: 3,
+      links,
+      program: today.program,
+      settings: releasedConfig,
+      env: timeOf(held),
+      fill: async (box, data) => {
+        await run("tar", ["-C", data, "--strip-components=1", "-xzf", archive, box]);
+        // The control for the later search: before the upgrade, it finds the secrets at every box.
+        if (isExposed) assert.deepEqual(await listHeldSecrets(data, held), Object.keys(held.secrets), box);
+      },
+    });
+    // All boxes have new ports, as after a move to another network.
+    const addresses = site.stations.map((_, i) => links.addressOf(i));
+    await site.sendWithRetries(0, "POST", "cluster/search", { addresses });
+    await site.reconnect();
+    await assertBookedOnce(site, held);
+    await until(async () => (await site.view(observer))?.level === today.level, "the level rises");
+    if (isExposed) await assertSecretsWithdrawn(site, held);
+    await assertOnePrinter(site);
+
+    await site.stop(observer);
+    await site.restart(observer);
+    await site.reconnect();
+    await assertBookedOnce(site, held);
+  });
+}
+
+async function assertBookedOnce(site: Site, held: ReleasedCluster): Promise<void> {
+  const boxes = site.stations.map((_, i) => site.running(i));
+  await until(async () => !(await site.isAlone(observer)), "the journal is booked");
+  const rows = await until(async () => {
+    const ledgers = await Promise.all(boxes.map((box) => box.rows()));
+    return new Set(ledgers.map((each) => JSON.stringify(each))).size === 1 && ledgers[0];
+  }, "all ledgers are equal");
+  assert.equal(
+    (rows[held.rows - 1] as unknown as { hash: string }).hash,
+    held.head,
+    "old rows are unchanged",
+  );
+  const booked = rows
+    .slice(held.rows)
+    .filter(isMoneyRow)
+    .map(({ kind, login, user, legs }) => ({
+      kind,
+      login,
+      amount: totalAmount(legs.filter(({ account }) => account === userAccount(user))),
+    }));
+  const inOrder = (movements: readonly object[]) => movements.map((each) => JSON.stringify(each)).sort();
+  assert.deepEqual(inOrder(booked), inOrder(held.unbooked));
+  for (const box of boxes) {
+    assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+    for (const [login, balance] of Object.entries(held.balances))
+      assert.partialDeepStrictEqual(await fetchUser(box, login), { login, balance, reserved: 0 });
+  }
+}
+
+/** Under a shared name all boxes are the printer that the first box was; at its own address each keeps its UUID. */
+async function assertOnePrinter(site: Site): Promise<void> {
+  await site.sendWithRetries(0, "PATCH", "settings", { values: { names: sharedName } });
+  const hasName = async (i: number) =>
+    JSON.stringify(await site.sendWithRetries(i, "GET", "settings")).includes(sharedName);
+  for (const i of site.stations.keys()) await until(() => hasName(i), "the box has the name");
+  const { queues } = await site.running(0).client.call("GET /api/v1/queues", {});
+  const name = queues[0]?.name ?? assert.fail("no queue");
+  const own = site.stations.map(({ id }) => `urn:uuid:${derivePrinterUuid(id, name)}`);
+  assert.deepEqual(await listPrinterUuids(site, name, "127.0.0.1"), own);
+  assert.deepEqual(await listPrinterUuids(site, name, "Print.School.Example.:631"), [own[0], own[0], own[0]]);
+}
+
+/** Asks each box for a queue's UUID, as a client that calls it `host`. */
+const listPrinterUuids = (site: Site, queue: string, host: string): Promise<(string | undefined)[]> =>
+  Promise.all(
+    site.stations.map(async ({ ipp }) => {
+      const request = {
+        code: operations.getPrinterAttributes,
+        printer: `/ipp/print/${queue}`,
+        headers: { host },
+      };
+      const { message } = await sendIpp(Number(new URL(ipp).port), request);
+      return textOf(message.groups[1], "printer-uuid");
+    }),
+  );
+
+async function assertSecretsWithdrawn(site: Site, held: ReleasedCluster): Promise<void> {
+  const voter = site.running(0);
+  const kinds = ["provider", "setting", "source", "webhook"];
+  await until(async () => (await listTasks(voter)).includes("webhook"), "the last secret is withdrawn");
+  assert.deepEqual(await listTasks(site.running(observer)), kinds);
+  const isClean = async () => (await listHeldSecrets(site.at(observer).data, held)).length === 0;
+  await until(isClean, "the observer's files have lost the secrets", 180_000);
+  assert.deepEqual(await listHeldSecrets(voter.data, held), Object.keys(held.secrets));
+
+  const [hook = assert.fail("no webhook")] = (await voter.client.call("GET /api/v1/webhooks", {})).webhooks;
+  const atObserver = new ApiBrowser(site.running(observer));
+  assert.equal(await atObserver.signIn("ada", { password }), "done");
+  assert.equal(outcomeOf(await atObserver.send("POST", `webhooks/${hook.id}/send`, {})), "box-observes");
+
+  await voter.quoin("settings", "set", `library.password=${held.secrets.library}`);
+  assert.deepEqual(await listTasks(voter), kinds, "typing the same password again changes nothing");
+  await voter.quoin("settings", "set", "library.password=another");
+  const [provider] = (await voter.client.call("GET /api/v1/sign-in-services", {})).services;
+  const changed = { kind: "oidc", address: provider?.address, secret: "another" };
+  await site.sendWithRetries(0, "PUT", "sign-in-services/school", changed);
+  await site.sendWithRetries(0, "PUT", "sources/entra", { password: "another" });
+  await site.sendWithRetries(0, "DELETE", `webhooks/${hook.id}`);
+  await until(async () => (await listTasks(voter)).length === 0, "the tasks end");
+}
+
+/** Lists the kinds of secret that the box asks to change. */
+async function listTasks(box: TestBox): Promise<string[]> {
+  const { findings } = await box.client.call("GET /api/v1/findings", {});
+  return findings.flatMap(({ code }) => /^secret-exposed-(.+)/.exec(code)?.[1] ?? []).sort();
+}
+
+/** Lists the secrets that the box's own keys find anywhere in its files, also in their free pages. */
+async function listHeldSecrets(data: string, { secrets }: ReleasedCluster): Promise<string[]> {
+  const keys = [
+    await openSecrets({ directory: join(data, "secrets"), random: systemRandom, clock: systemClock }),
+    await loadFileKey(data),
+  ];
+  const texts = listTextsInFiles(data, /[\w-]{40,200}/g).flatMap((sealed) =>
+    keys.flatMap((key) => key?.decrypt(sealed) ?? []),
+  );
+  return Object.entries(secrets).flatMap(([kind, secret]) =>
+    texts.some((text) => text.includes(secret)) ? kind : [],
+  );
+}

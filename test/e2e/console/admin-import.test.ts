@@ -1,0 +1,241 @@
+// Tests importing a class from one list: pasting, previewing, applying and undoing it, and the same on the
+// command line.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { draggedFile } from "#test/e2e/support/browser/in-page.mjs";
+import { workbook } from "#test/fixtures/workbook.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
+import { needs } from "#test/setup/tools.ts";
+import { browserTestMs as timeout } from "../support/browser/browser.ts";
+import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
+import { shareHall, startHall } from "../support/hall.ts";
+
+const skip = needs("chromium-headless-shell");
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
+
+test("a pasted or dropped user list is previewed before import, and one click undoes it", {
+  skip,
+  timeout,
+}, async () => {
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  const list = [
+    "Identifiant\tNom\tPrénom\tClasse\tBadge",
+    "karim\tBenali\tKarim\t3eA\t04A1B2",
+    "zoe\tPetit\tZoé\t3eA\t4,56E+15",
+    "ines\tRoux\tInès\t3eB\t",
+  ];
+  await page.getByLabel("Ou collez une liste").fill(list.join("\n"));
+  await picture("admin-import-paste");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("2 personnes à ajouter").waitFor();
+  await page.getByText("Excel a raccourci ce numéro").waitFor();
+  assert.equal(await page.getByRole("combobox", { name: "Badge" }).inputValue(), "Carte");
+  await picture("admin-import-preview");
+  await accessible();
+  await page.getByRole("button", { name: "Importer 2 personnes" }).click();
+  await page.getByText("2 ajoutées, 0 modifiées.").waitFor();
+  await page.getByRole("link", { name: "Inès Roux" }).waitFor();
+  await picture("admin-import-done");
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await page.getByRole("link", { name: "Inès Roux" }).waitFor({ state: "detached" });
+
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  const dataTransfer = await page.evaluateHandle(draggedFile, {
+    name: "classe.csv",
+    text: "Identifiant;Nom\nlea;Léa Morel\n",
+  });
+  await page.getByText("Ou déposez-le ici").dispatchEvent("drop", { dataTransfer });
+  await page.getByRole("button", { name: "Importer 1 personne" }).click();
+  await page.getByRole("link", { name: "Léa Morel" }).waitFor();
+});
+
+test("if a new user's card number is taken, the form still adds the user, and saves card, code and credit once it is corrected", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "samir");
+  await box.quoin("card", "add", "samir", "04C1D2");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Ajouter une personne" }).click();
+  await page.getByLabel("Identifiant").fill("nora");
+  await page.getByRole("button", { name: "Avancé" }).click();
+  await page.getByLabel("Numéro de carte").fill("04C1D2");
+  await page.getByLabel("Code à l'imprimante").fill("73915520");
+  await page.getByLabel("Crédit de départ").fill("5,00");
+  await page.getByRole("radio", { name: "Encaisser" }).check();
+  await picture("admin-add-person");
+  await accessible();
+  const add = page.getByRole("dialog").getByRole("button", { name: "Ajouter sans fiche" });
+  await add.click();
+  await page.getByText("nora est ajouté. Corrigez le reste, puis continuez.").waitFor();
+  await page.getByLabel("Numéro de carte").fill("04C1D3");
+  await add.click();
+  await page.getByRole("heading", { name: "nora" }).first().waitFor();
+  const { cards, code, balance } = await box.quoin("user", "show", "nora");
+  assert.deepEqual([cards, code, balance], [1, true, 50_000]);
+});
+
+test("a list of payments needs a name, and its correction shows and books only the difference", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const file = join(box.data, "march.csv");
+  await writeFile(file, "login;amount\nines;7\nomar;8\nyann;3");
+  await box.quoin("import", file, "--credit-as", "taken", "--name", "Mars");
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page.getByLabel("Ou collez une liste").fill("Identifiant;Montant\nines;12\nomar;8");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByRole("radio", { name: "Encaisser" }).check();
+  assert.ok(await page.getByRole("button", { name: /^Importer 0/ }).isDisabled());
+  await page.getByLabel("Nom de cette liste").fill("mars");
+  await page.getByText(/yann.:.0,00.€ au lieu de 3,00.€/).waitFor();
+  await picture("admin-import-correction");
+  await assertAccessible();
+  await page.getByRole("button", { name: /^Enregistrer 2,00/ }).click();
+  await page.getByText("18,00 € avant, 20,00 € maintenant.").waitFor();
+  assert.equal((await box.quoin("user", "show", "yann"))["balance"], 0);
+});
+
+test("the command line imports a user list, or only previews it", async (t) => {
+  const { box } = await startHall(t);
+  const file = join(box.data, "people.xlsx");
+  await writeFile(
+    file,
+    await workbook([
+      ["login", "name"],
+      ["karim", "Karim Benali"],
+      ["", "Nobody"],
+    ]),
+  );
+  const looked = await box.quoin("import", file, "--dry-run");
+  assert.deepEqual([looked["added"], looked["changed"]], [1, 0]);
+  const { added, refused } = await box.quoin("import", file);
+  assert.deepEqual([added, refused], [1, [{ row: 3, why: "No login." }]]);
+  assert.equal((await box.quoin("user", "show", "karim"))["name"], "Karim Benali");
+  const [last] = (await box.quoin("import")) as unknown as readonly { readonly id: string }[];
+  assert.deepEqual(await box.quoin("import", "--undo", last?.id ?? ""), { undone: 1, kept: 0 });
+});
+
+test("prices are imported from another product's list, and one click undoes that", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/prices");
+  await page.getByRole("button", { name: "Importer des prix" }).click();
+  await page
+    .getByLabel("Ou collez une liste")
+    .fill("Copieur\tA4 N&B\tA4 couleur\tA3 N&B\nHall\t0,05\t0,25\t0,10\nCDI\tgratuit\t\t");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("n'est pas un montant clair").waitFor();
+  await picture("admin-import-prices");
+  if (isSweep) await accessible();
+  await page.getByRole("button", { name: "Importer 1 tarif" }).click();
+  await page.getByText("1 tarif importé.").waitFor();
+  const prices = async () =>
+    (await box.client.call("GET /api/v1/prices", {})).prices.filter(({ name }) => name === "hall");
+  assert.deepEqual(
+    (await prices()).map(({ mono, color, sizes }) => [mono, color, sizes.a3]),
+    [[500, 2500, 2000]],
+  );
+  await page.getByRole("link", { name: "hall", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await page.getByRole("link", { name: "hall", exact: true }).waitFor({ state: "detached" });
+  assert.deepEqual(await prices(), []);
+});
+
+test("PaperCut's shared accounts are imported as billing codes with a budget, in the console and from the CLI", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "malik");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/activities");
+  await page.getByRole("button", { name: "Importer des comptes partagés" }).click();
+  const list = [
+    "Compte\tSous-compte\tActif\tSolde\tLimité\tUtilisateurs",
+    "Physique\t\toui\t120,00\toui\tamelie, malik",
+    "Physique\tLabo 2\toui\t30,50\toui\tmalik, fantome",
+    "Bibliothèque\t\toui\t-12,00\tnon\t",
+  ];
+  await page.getByLabel("Ou collez une liste").fill(list.join("\n"));
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("3 comptes à ajouter · 2 personnes rattachées · 1 sans limite").waitFor();
+  await page.getByText("Sans compte ici : fantome.").waitFor();
+  await picture("admin-import-accounts");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("admin-import-accounts-phone", true);
+  if (isSweep) await accessible();
+  await page.getByRole("button", { name: "Importer 3 comptes" }).click();
+  await page.getByText("3 ajoutés, 2 personnes rattachées.").waitFor();
+  await page.getByRole("link", { name: "Physique / Labo 2" }).waitFor();
+  await picture("admin-import-accounts-done");
+  await page.setViewportSize({ width: 1280, height: 800 });
+  assert.partialDeepStrictEqual(await box.quoin("budget", "show", "activity:Physique"), {
+    balance: 1_200_000,
+    pays: true,
+  });
+  await page.getByRole("button", { name: "Annuler" }).click();
+  await page.getByRole("link", { name: "Physique / Labo 2" }).waitFor({ state: "detached" });
+
+  const file = join(box.data, "accounts.txt");
+  await writeFile(file, "Chess\t\tY\t\t12.50\tY\tmalik\t\t\t\t\n");
+  const looked = await box.quoin("import", file, "--accounts", "department", "--dry-run");
+  assert.deepEqual(
+    [looked["added"], looked["members"], looked["credit"]],
+    [
+      1,
+      1,
+      { listed: 125_000, booked: 125_000, already: 0, refused: 0, unreadable: 0, before: 0, after: 125_000 },
+    ],
+  );
+  await box.quoin("import", file, "--accounts", "department", "--period", "term");
+  assert.equal((await box.quoin("user", "show", "malik"))["department"], "Chess");
+});
+
+test("a class gets 2.00 each after a preview, and neither gifts nor carried-over balances count as revenue", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const readTakings = async (): Promise<number> =>
+    (await box.client.call("GET /api/v1/overview", {})).days.reduce((sum, { paidIn }) => sum + paidIn, 0);
+  const takings = await readTakings();
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page.getByLabel("Ou collez une liste").fill("Identifiant;Classe;Solde\nlina;6A;3,00\nnoe;6A;1,00");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByRole("radio", { name: "Reprendre" }).check();
+  await picture("verbs-import");
+  await page.getByRole("button", { name: "Importer 2 personnes" }).click();
+  await page.getByText("0,00 € avant, 4,00 € maintenant.").waitFor();
+
+  await moveTo(page, "/admin/departments/6A");
+  await page.getByRole("button", { name: "Offrir du crédit à tous" }).click();
+  await page.getByRole("dialog").getByLabel("Montant").fill("2");
+  await page.getByText(/2,00.€ pour chacune des 2 personnes.*4,00.€ au plus/).waitFor();
+  assert.equal((await box.quoin("user", "show", "lina"))["balance"], 30_000);
+  await picture("verbs-class");
+  await accessible();
+  await page.getByRole("button", { name: /Offrir 4,00/ }).click();
+  await page.getByText(/4,00.€ offerts à 2 personnes/).waitFor();
+  const { own, balance } = await box.quoin("user", "show", "lina");
+  assert.deepEqual([own, balance, await readTakings()], [30_000, 50_000, takings]);
+  const report = JSON.stringify(await box.quoin("report", "transactions"));
+  assert.match(report, /adjustment carried-over/);
+
+  await moveTo(page, "/admin/accounts/lina?tab=statement");
+  for (const label of ["solde repris", "crédit offert"])
+    await page.getByText(label, { exact: true }).first().waitFor();
+  await page.getByText("Offrir", { exact: true }).first().click();
+  await page.getByText("Un cadeau de l'établissement.").waitFor();
+  await picture("verbs-person");
+  await box.quoin("ledger", "verify");
+});

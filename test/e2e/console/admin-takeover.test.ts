@@ -1,0 +1,61 @@
+// The day on which the main box of two dies, in the console of the other.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { needs } from "#test/setup/tools.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
+import { browserTestMs, openBrowser, openWindow, signInDirectly, sizes } from "../support/browser/browser.ts";
+import { addAdministrator, params } from "../support/browser/console.ts";
+
+const long = { timeout: 90_000 };
+
+test("the administrator goes on at the second box with the recovery code, and is asked for what it lacks", {
+  skip: needs("chromium-headless-shell", "etcd"),
+  timeout: browserTestMs,
+}, async (t) => {
+  await using boxes = await startBoxes(2);
+  const { client } = boxes.at(0);
+  await addAdministrator(boxes.at(0));
+  const { code } = await client.call("POST /api/v1/recovery-code", { body: params });
+  const library = {
+    "library.url": "sip2://127.0.0.1:1",
+    "library.user": "quoin",
+    "library.password": "for main boxes",
+  };
+  await client.call("PATCH /api/v1/settings", { body: { values: library } });
+  await formCluster(boxes, 1);
+  const window = await openWindow(t, await openBrowser(t), {});
+  const { page, picture, assertAccessible } = window;
+  await signInDirectly(window, boxes.at(1), params.login);
+  await page.goto(new URL("/admin/boxes", boxes.at(1).ready.http).href);
+  await boxes.cutPower(0);
+
+  await page.getByRole("button", { name: "Continuer sans lui" }).waitFor(long);
+  await picture("takeover-offer", true);
+  await page.getByRole("button", { name: "Continuer sans lui" }).click();
+  const proof = page.getByLabel(/^Code de récupération, ou/);
+  const goOn = page.getByRole("dialog").getByRole("button", { name: "Continuer sans lui" });
+  await proof.fill("not the code");
+  await page.getByLabel("Tapez box2 pour confirmer").fill("box2");
+  await goOn.click();
+  await page.getByText("Ce n'est ni le code").waitFor();
+  await picture("takeover-form");
+  await assertAccessible();
+  await page.setViewportSize(sizes.phone);
+  await picture("takeover-form-phone");
+  await page.setViewportSize(sizes.desk);
+  await proof.fill(code);
+  await goOn.click();
+  await page.getByRole("button", { name: "Ajouter un boîtier" }).waitFor(long);
+  await picture("takeover-done", true);
+
+  await page.goto(new URL("/admin", boxes.at(1).ready.http).href);
+  await page.getByText(/Seul l'ancien boîtier principal avait ces secrets/).waitFor(long);
+  await picture("takeover-tasks", true);
+  const values = { "library.password": "for main boxes" };
+  await boxes.at(1).client.call("PATCH /api/v1/settings", { body: { values } });
+  const { findings } = await boxes.at(1).client.call("GET /api/v1/findings", {});
+  assert.deepEqual(
+    findings.filter((finding) => /^(secret|settings)-/.test(finding.code)),
+    [],
+  );
+});

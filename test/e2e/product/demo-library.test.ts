@@ -1,0 +1,67 @@
+// Tests `npm run demo -- --library` through the links, logins and code that it prints.
+import assert from "node:assert/strict";
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
+import { test } from "node:test";
+import type { Screen } from "#terminals/screen.ts";
+import { cookieOf, requestApi } from "#test/daemon/http/api-fixture.ts";
+import { until } from "../support/box-process.ts";
+import { readDemoLink, startDemo, demoTimeoutMs as timeout } from "../support/demo-run.ts";
+
+/** Inserts 2.00 at the kiosk, makes six copies and leaves. Returns the receipt. */
+async function photocopy(kioskLink: string) {
+  const { origin: url, hash } = new URL(kioskLink);
+  const csrf = { "quoin-csrf": "kiosk" };
+  const bound = await requestApi({ url, headers: csrf }, "POST", "/api/v1/kiosk", {
+    body: { token: hash.slice(1) },
+  });
+  const headers = { ...csrf, cookie: cookieOf(bound) };
+  const send = (path: string, body: object) =>
+    until(`the kiosk to take ${path}`, async () => {
+      const { status } = await requestApi({ url, headers }, "POST", `/api/v1/kiosk/${path}`, { body });
+      return status === 200 || undefined;
+    });
+  await send("coins", { amount: 20_000 });
+  await send("copies", { function: "copy", pages: 6 });
+  await send("keys", { keys: "*" });
+  const live = await fetch(new URL("/api/v1/kiosk/live", url), { headers });
+  const input = Readable.from(live.body ?? []);
+  for await (const line of createInterface({ input })) {
+    const { screen }: { screen?: Screen } = JSON.parse(line || "{}");
+    if (screen?.state !== "receipt" || !screen.ending) continue;
+    input.on("error", () => undefined).destroy();
+    return screen.ending.receipt;
+  }
+  return undefined;
+}
+
+test("the demo library is set up for patrons, visitors and photocopies", { timeout }, async (t) => {
+  const output = await startDemo(t, "--library");
+  const signIn = async (page: string) => {
+    const { link, login, password } = readDemoLink(output, page);
+    const url = new URL(link).origin;
+    const cookie = cookieOf(
+      await requestApi({ url }, "POST", "/api/v1/session", { body: { login, password } }),
+    );
+    return async (path: string) =>
+      (await requestApi({ url, headers: { cookie } }, "GET", `/api/v1/${path}`)).json;
+  };
+  const asPatron = await signIn("portal");
+  assert.equal((await asPatron("me/jobs")).jobs.length, 1);
+  const asLibrarian = await signIn("console");
+  const { vocabulary, languages } = await asLibrarian("establishment");
+  assert.deepEqual([vocabulary, languages.length], ["library", 6]);
+  assert.equal((await asLibrarian("visits")).keepHours, 24);
+  assert.match(output, /type the code \d{8} /);
+  assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");
+  const { steps } = await asLibrarian("first-run/steps");
+  assert.deepEqual(
+    steps.filter(({ state }: { state: string }) => state !== "done"),
+    [
+      { step: "mail", state: "waiting" },
+      { step: "ready", state: "waiting" },
+    ],
+  );
+  const receipt = await photocopy(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
+  assert.partialDeepStrictEqual(receipt, { pages: 6, total: 9_000, returned: 11_000 });
+});

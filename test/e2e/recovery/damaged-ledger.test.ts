@@ -1,0 +1,54 @@
+// A main box with real etcd, whose ledger is damaged while the ordinary box is off.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { proxyLinks } from "#test/rig/proxies.ts";
+import { Site, until } from "#test/rig/site.ts";
+import { needs } from "#test/setup/tools.ts";
+import {
+  annex,
+  assertMended,
+  changeRow,
+  listLedgerRemedies,
+  listSetAside,
+  main,
+  pay,
+  query,
+  readLedgerStatus,
+} from "../support/ledger-damage.ts";
+
+test("a damaged ledger takes no money, and is mended from a box that was off", {
+  skip: needs("etcd"),
+}, async () => {
+  await using site = await Site.start({ boxes: 2, links: proxyLinks() });
+  await site.sendWithRetries(main, "POST", "users", { login: "ann", name: "Ann", limited: true });
+  await site.formCluster(1);
+  assert.equal((await pay(site, main, "first")).outcome, "done");
+
+  await until(
+    async () => query(site, annex, "SELECT 1 FROM row WHERE kind = 'top-up'")[0],
+    "the annex has it",
+  );
+  await site.stop(annex);
+  await pay(site, main, "missed");
+  await until(async () => (await readLedgerStatus(site, main)).behind === 0, "it is in the ledger");
+  await changeRow(site, main, "first");
+  assert.equal((await site.sendWithRetries(main, "GET", "ledger/verification"))["ok"], false);
+  assert.equal((await pay(site, main, "refused")).code, "ledger-damaged");
+  const backup = await runQuoinInProcess([
+    "backup",
+    join(site.at(main).data, "refused.backup"),
+    "--data",
+    site.at(main).data,
+  ]);
+  assert.match(backup.stderr, /ledger is damaged/);
+  assert.equal((await pay(site, main, "missed")).outcome, "done", "a repeat gets its answer");
+  await until(async () => /no sound copy/.test(site.running(main).log()), "an attempt has failed");
+  assert.match((await listLedgerRemedies(site, main)).join("|"), /^Don't restore a backup[^|]*$/);
+  assert.deepEqual(listSetAside(site, main), []);
+  await site.restart(annex);
+  await assertMended(site, main, "third");
+  assert.equal((await site.sendWithRetries(main, "GET", "users/ann"))["balance"], 30_000);
+  assert.equal(listSetAside(site, main).length, 1);
+});

@@ -1,0 +1,50 @@
+// Process that hosts several boxes, for tests that do not kill or inspect the process. An additional box
+// starts here in a tenth of the time of a new process.
+import process from "node:process";
+import { type Box, type BoxOptions, startBox } from "#box.ts";
+import { stopForcedCollections } from "#runtime/memory.ts";
+
+/** Request to start a box with these options, or to stop the box with this data directory. */
+export type HostRequest = { readonly start: BoxOptions } | { readonly stop: string };
+export type HostAnswer = { readonly id: number } & (
+  | { readonly ready?: Box["ready"] }
+  | { readonly refused: string }
+);
+
+process.umask(0o077);
+stopForcedCollections();
+const boxes = new Map<string, Box>();
+
+process.on(
+  "message",
+  (request: HostRequest & { readonly id: number }) =>
+    void handleRequest(request).then((answered) => process.send?.(answered)),
+);
+process.on("disconnect", () => process.exit());
+
+async function handleRequest(request: HostRequest & { readonly id: number }): Promise<HostAnswer> {
+  const { id } = request;
+  try {
+    if ("start" in request) return { id, ready: (await startAndSupervise(request.start)).ready };
+    const box = boxes.get(request.stop);
+    boxes.delete(request.stop);
+    await box?.stop();
+    return { id };
+  } catch (error) {
+    return { id, refused: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  }
+}
+
+/** Starts a box, and restarts it whenever it requests a restart, as `quoin run` does. */
+async function startAndSupervise(options: BoxOptions, before?: Box["before"]): Promise<Box> {
+  const box = await startBox(options, before);
+  boxes.set(options.data, box);
+  void box.failed.then((error) =>
+    process.stderr.write(`the box in ${options.data} failed: ${error.message}\n`),
+  );
+  void box.restartAsked.then(async () => {
+    await box.stop();
+    if (boxes.has(options.data)) await startAndSupervise(options, box.before);
+  });
+  return box;
+}

@@ -1,0 +1,71 @@
+// Walks through the console or the portal by their own links.
+import type { Page } from "playwright-core";
+import { systemClock } from "#runtime/clock.ts";
+import { goTo, linkedPages } from "#test/e2e/support/browser/in-page.mjs";
+import { until } from "../box-process.ts";
+
+/** Longer than the pages wait after a keystroke before they ask the box. */
+const quietMs = 200;
+
+/** Reduces an address to its kind of page, so that one record of each list is opened, with each of its tabs. */
+function kindOf(address: string): string {
+  const [path = "", search] = address.split("?");
+  const query = new URLSearchParams(search);
+  const record =
+    /(?<=^\/my\/receipt\/|^\/admin\/(?:accounts|groups|departments|activities|sites|printers|budgets)\/).+/;
+  return [
+    path.replace(record, ""),
+    query.get("tab"),
+    query.get("report"),
+    query.get("settings"),
+    query.has("open"),
+  ].join(" ");
+}
+
+/** Collects a page's forbidden requests. `settle` waits until the page asks for nothing more. */
+export function watchRequests(page: Page) {
+  const forbidden = new Set<string>();
+  const pending = new Set<unknown>();
+  let count = 0;
+  page.on("request", (request) => {
+    pending.add(request);
+    count += 1;
+  });
+  page.on("requestfailed", (request) => pending.delete(request));
+  page.on("response", (response) => {
+    pending.delete(response.request());
+    if (response.status() === 403)
+      forbidden.add(`${page.url()} asks for ${response.url()}`.replaceAll(new URL(page.url()).origin, ""));
+  });
+  const settle = () =>
+    until("the page's requests", async () => {
+      const [before, wasIdle] = [count, pending.size === 0];
+      await systemClock.sleep(quietMs);
+      await page.evaluate("new Promise(requestAnimationFrame)");
+      return (wasIdle && count === before) || undefined;
+    });
+  return { forbidden, settle };
+}
+
+/**
+ * Opens the given addresses, then one page of each kind that links lead to, within the app of the first address.
+ * Yields each address while its page shows.
+ */
+export async function* walkPages(
+  page: Page,
+  starts: readonly string[],
+  settle: () => Promise<unknown>,
+): AsyncGenerator<string> {
+  const app = starts[0]?.startsWith("/admin") ? "/admin" : "/my";
+  const addresses = new Set(starts);
+  const kinds = new Set(starts.map(kindOf));
+  for (const address of addresses) {
+    await page.evaluate(goTo, address);
+    await settle();
+    for (const link of await page.evaluate(linkedPages)) {
+      if (link.startsWith(app) && !kinds.has(kindOf(link))) addresses.add(link);
+      kinds.add(kindOf(link));
+    }
+    yield address;
+  }
+}

@@ -1,0 +1,79 @@
+// Starts boxes in one shared host process, which exits with the test process.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { freePort } from "#test/fakes/free-port.ts";
+import { hostProgram } from "#test/runner/box-program.ts";
+import { roomyHeap } from "#test/runner/test-process.ts";
+import type { HostAnswer, HostRequest } from "./box-host.ts";
+import { connectToBox, hallConfig, killAfterTests, newDirectory, type TestBox } from "./box-process.ts";
+
+export interface HostedBox extends TestBox {
+  /** Returns the end of the log that all boxes in the host process share. */
+  log(): string;
+  stop(): Promise<void>;
+}
+
+const freeAddress = async () => ({ host: "127.0.0.1", port: await freePort() });
+/**
+ * A low password-hashing cost for "hosted" boxes, which share one process. At the normal cost, one hash takes
+ * longer than starting such a box. Boxes in their own process use the normal cost.
+ */
+const hashCost = { ln: 10, r: 8, p: 1 };
+
+let host: Host | undefined;
+
+export async function startHostedBox(settings: string = hallConfig): Promise<HostedBox> {
+  const data = await newDirectory();
+  const config = join(data, "quoin.yaml");
+  await writeFile(config, settings);
+  const [http, ipp] = [await freeAddress(), await freeAddress()];
+  if (host === undefined || host.hasEnded) host = new Host();
+  const { ask, log } = host;
+  const { ready } = await ask({ start: { data, config, http, ipp, hashCost } });
+  if (ready === undefined) throw new Error("the box started without saying where");
+  return { ...connectToBox(data, ready), log, stop: async () => void (await ask({ stop: data })) };
+}
+
+class Host {
+  readonly #child: ChildProcess;
+  readonly #waiting = new Map<number, (answer: HostAnswer) => void>();
+  readonly #ended: Promise<unknown>;
+  #output = "";
+  #last = 0;
+
+  constructor() {
+    this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], {
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+    });
+    killAfterTests(this.#child, () => this.#output);
+    this.#ended = once(this.#child, "exit");
+    this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
+      this.#output = (this.#output + text).slice(-maxLogLength);
+    });
+    this.#child.on("message", (answer: HostAnswer) => {
+      this.#waiting.get(answer.id)?.(answer);
+      this.#waiting.delete(answer.id);
+    });
+  }
+
+  get hasEnded(): boolean {
+    return this.#child.exitCode !== null || this.#child.signalCode !== null;
+  }
+
+  readonly log = (): string => this.#output;
+
+  readonly ask = async (act: HostRequest): Promise<{ readonly ready?: TestBox["ready"] }> => {
+    const id = ++this.#last;
+    const answered = new Promise<HostAnswer>((resolve) => this.#waiting.set(id, resolve));
+    this.#child.send({ ...act, id });
+    const ended = this.#ended.then((): HostAnswer => ({ id, refused: "the process of the boxes has ended" }));
+    const answer = await Promise.race([answered, ended]);
+    if ("refused" in answer) throw new Error(`${answer.refused}\n${this.#output}`);
+    return answer;
+  };
+}
+
+/** Number of log characters that are kept to show with a failure. */
+const maxLogLength = 8_000;

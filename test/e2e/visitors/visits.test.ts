@@ -1,0 +1,148 @@
+// Tests printing by a visitor without an account, from the QR code at the printer to paper, with a real box,
+// a real browser and a simulated payment provider. After an hour, no trace of the visit must remain.
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { test } from "node:test";
+import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
+import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { needs } from "#test/setup/tools.ts";
+import { fill, say } from "#words/index.ts";
+import { type TestBox, until } from "../support/box-process.ts";
+import {
+  openBrowser,
+  openWindow,
+  browserTestMs as timeout,
+  type Window,
+} from "../support/browser/browser.ts";
+import {
+  fetchHeldJobs,
+  pressKeys,
+  readScreenText,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+} from "../support/hall.ts";
+import { createJumpingClock } from "../support/jumping-clock.ts";
+
+const minutes = 60;
+const pdf = (title: string, pages: number) => ({
+  name: `${title}.pdf`,
+  mimeType: "application/pdf",
+  buffer: Buffer.from(
+    writeSimplePdf(
+      Array.from({ length: pages }, (_, i) => `BT /F 24 Tf 72 720 Td (${title} ${i + 1}) Tj ET`),
+    ),
+  ),
+});
+
+async function choose(page: Window["page"], file: ReturnType<typeof pdf>): Promise<void> {
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("button", { name: say("fr", "visit.choose") }).click(),
+  ]);
+  await chooser.setFiles([file]);
+}
+
+const codeOn = async (page: Window["page"]): Promise<string> => {
+  const text = await page.getByText(/^\d{6}$/).textContent();
+  return text ?? assert.fail("no code");
+};
+
+const open = (box: TestBox) =>
+  box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
+
+test("a visitor pays for and prints four pages with a six-digit code, and no data remains after an hour", {
+  skip: needs("chromium-headless-shell", "faketime"),
+  timeout,
+}, async (t) => {
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, { box: { env: clock.env } });
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { mono: 1_000, color: 2_000 },
+  });
+  await using stripe = await startStripe();
+  await box.client.call("PUT /api/v1/payment-contracts/{contract}", {
+    params: { contract: "cards" },
+    body: {
+      provider: "stripe",
+      offered: true,
+      fields: { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address },
+    },
+  });
+  await open(box);
+  const browser = await openBrowser(t);
+  const { page, picture, assertAccessible: accessible } = await openWindow(t, browser, { size: "phone" });
+  // The QR code on the terminal's screen leads to the sign-in page.
+  await page.goto(new URL("/?printer=hall", box.ready.http).href);
+  await page.getByRole("link", { name: say("fr", "visit.title") }).click();
+  await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
+  await page.getByRole("cell", { name: "0,10" }).first().waitFor();
+  await picture("visit-start");
+  await accessible();
+  await choose(page, pdf("Dossier", 4));
+  const total = page.getByRole("status", { name: say("fr", "visit.total") });
+  await page.getByRole("button", { name: say("fr", "visit.copies.more") }).click();
+  await total.getByText("0,80").waitFor();
+  await page.getByRole("button", { name: say("fr", "visit.copies.fewer") }).click();
+  await total.getByText("0,40").waitFor();
+  await picture("visit-options");
+  await accessible();
+  await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
+  await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).waitFor();
+  await picture("visit-to-pay");
+  await accessible();
+
+  const other = await openWindow(t, browser, { size: "phone" });
+  await other.page.goto(new URL("/guest", box.ready.http).href);
+  await choose(other.page, pdf("Secret", 2));
+  await other.page.getByText("Secret").waitFor();
+  assert.equal(await other.page.getByText("Dossier").count(), 0);
+  await other.page.getByRole("button", { name: say("fr", "visit.continue") }).click();
+
+  await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).click();
+  await page.getByRole("button", { name: "Pay" }).click();
+  await page.getByText(say("fr", "visit.paid"), { exact: true }).waitFor();
+  await picture("visit-paid");
+  await accessible();
+  const code = await codeOn(page);
+  assert.notEqual(code, await codeOn(other.page));
+  // Retry, because on a busy machine the terminal may time out and ask for the code again.
+  const shown = await until("the terminal to take the code", async () => {
+    const now = await readScreenText(box);
+    if (/type your code/.test(now)) await pressKeys(box, `${code}#`);
+    return /0\.40/.test(now) ? now : undefined;
+  });
+  assert.match(shown, /Dossier/);
+  assert.doesNotMatch(shown, /Secret/);
+  await pressKeys(box, "0##");
+  const [row] = await waitForEndedJobs(box);
+  assert.deepEqual([row?.charged, row?.impressions, row?.title], [4_000, 4, ""]);
+  assert.equal(printer.paper.length, 4);
+  const report = (await box.quoin("report", "users")) as {
+    readonly rows?: readonly { readonly key: string }[];
+  };
+  assert.deepEqual(
+    report.rows?.map(({ key }) => key),
+    [""],
+    "nobody in a list of people",
+  );
+
+  await page.getByText(fill("fr", "visit.left", { amount: "0,10 €" })).waitFor();
+  await page.getByRole("button", { name: say("fr", "visit.left.keep") }).click();
+  await page.getByText(/^\d{4}-\d{4}-\d{4}$/).waitFor();
+  await picture("visit-rest");
+  await accessible();
+
+  const [secret] = await fetchHeldJobs(box);
+  const files = async (): Promise<string[]> =>
+    (await readdir(box.data, { recursive: true })).filter((name) => name.includes(secret?.id ?? "no job"));
+  assert.notDeepEqual(await files(), []);
+  await clock.forward(box, 58 * minutes);
+  await until("the visit to be closed", async () =>
+    (await fetchHeldJobs(box)).length === 0 ? true : undefined,
+  );
+  await until("its document to be gone", async () => ((await files()).length === 0 ? true : undefined));
+  await other.page.reload();
+  await other.page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
+  assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+});

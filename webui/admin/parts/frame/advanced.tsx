@@ -1,0 +1,24 @@
+// Collapsed section of a form, for settings that few people change.
+import { Accordion, Stack } from "@mantine/core";
+import type { ReactNode } from "react";
+import { useWords } from "#shared/languages/words.tsx";
+
+export function AdvancedSection({
+  title,
+  children,
+}: {
+  readonly title?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { say } = useWords();
+  return (
+    <Accordion variant="separated" chevronPosition="left">
+      <Accordion.Item value="advanced">
+        <Accordion.Control>{title ?? say("settings.advanced")}</Accordion.Control>
+        <Accordion.Panel>
+          <Stack>{children}</Stack>
+        </Accordion.Panel>
+      </Accordion.Item>
+    </Accordion>
+  );
+}

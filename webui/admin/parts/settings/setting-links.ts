@@ -1,0 +1,66 @@
+// Maps each finding, refusal or hint that mentions a setting to the URL where that setting is changed.
+import type { Key } from "#words/index.ts";
+import { settingGroupUrl, settingUrl } from "../urls.ts";
+import { settingGroupNames } from "./setting-groups.ts";
+
+const mail = "/admin/mail";
+
+/** The address for each text, by the text's key. A finding's remedy uses the key of the finding. */
+export const settingLinks = {
+  "doctor.snmp-anywhere": settingUrl("snmp.networks"),
+  "doctor.alerts-unaddressed": settingUrl("mail.anomalies"),
+  "doctor.device-cctalk-locked": settingUrl("devices.cctalkPin"),
+  "doctor.library-away": settingGroupUrl("library"),
+  "doctor.secret-exposed-setting": settingGroupUrl("library"),
+  "doctor.zone-differs": settingUrl("timeZone"),
+  "doctor.proxy-unnamed": settingUrl("network.reverseProxies"),
+  "doctor.proxy-silent": settingUrl("network.reverseProxies"),
+  "doctor.second-factor-roles": settingUrl("people.secondFactor"),
+  "doctor.second-factor-heads": settingUrl("people.secondFactorForHeads"),
+  "doctor.senders-presumed": settingUrl("people.strictSenders"),
+  "doctor.certificate-outside": settingUrl("names"),
+  "refused.slip-needs-mail": mail,
+  "refused.mail-failed": mail,
+  "refused.public-name-needed": settingUrl("names"),
+  "refused.no-such-thing.simulated": settingUrl("terminals"),
+  "detail.mail-not-set-up": mail,
+  "detail.mail-off": mail,
+  "detail.folder-off": "/admin/scans",
+  "detail.other-port": settingUrl("printers.ports"),
+  "source.problem.cloud-untrusted": settingUrl("network.authority"),
+  "admin.certificate.names.none": settingUrl("names"),
+  "deploy.lacks.name": settingUrl("names"),
+  "deploy.lacks.certificate": "/admin/certificate",
+  "admin.scanner.ftp.off": settingUrl("scans.ftp"),
+  "panel.problem.no-port": settingUrl("listen.ldaps"),
+  "panel.problem.port-closed": settingUrl("listen.ldaps"),
+  "boxes.begin.needs.address": settingUrl("cluster.address"),
+  "network.try.syslog.hint": settingUrl("log.syslog"),
+  "plain.close.hint": settingUrl("listen.plainIpp"),
+  "unencrypted.check": settingUrl("listen.plainPages"),
+  "mail.oauth.untrusted": settingUrl("mailToPrint.trustedService"),
+  "report.mail.set-up": mail,
+  "services.register.name": settingUrl("names"),
+} as const satisfies Partial<Record<Key | "source.problem.cloud-untrusted", string>>;
+
+/** Returns the address for the first of these keys that has one. */
+export const findSettingLink = (...keys: readonly string[]): string | undefined =>
+  keys
+    .filter((key): key is keyof typeof settingLinks => Object.hasOwn(settingLinks, key))
+    .map((key) => settingLinks[key])[0];
+
+/** Returns the address of the setting that a refusal of the box asks for. */
+export const findRefusalLink = (code: string, facts: Readonly<Record<string, unknown>>): string | undefined =>
+  findSettingLink(
+    `detail.${facts["detail"]}`,
+    `refused.${code}${facts["settings"] === undefined ? "" : ".simulated"}`,
+  );
+
+/** Returns the new address for an old one of "Advanced", which had `group`, `setting` and `box` in its query. */
+export function findMovedSetting(query: URLSearchParams): string | undefined {
+  const { settings, group, setting, box } = Object.fromEntries(query);
+  if (settings) return undefined;
+  const known = settingGroupNames.find((each) => each === group);
+  const url = setting ? settingUrl(setting) : known && settingGroupUrl(known);
+  return url && box ? `${url}&of=${encodeURIComponent(box)}` : url;
+}

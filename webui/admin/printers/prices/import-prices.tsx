@@ -1,0 +1,163 @@
+// Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
+import { Button, Group, Stack, Table, Text } from "@mantine/core";
+import { useState } from "react";
+import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
+import { ListUpload, uploadList } from "#admin/parts/lists/list-upload.tsx";
+import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
+import type { PriceView } from "#features/printers/routes/prices.ts";
+import { useAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { omitUndefined } from "#shared/omit-undefined.ts";
+import { formatSizePrices } from "#words/money/size-prices.ts";
+import { usePrices } from "../queries.ts";
+import { withRemovals } from "./price-facts.ts";
+
+const fields = [
+  "name",
+  "mono",
+  "color",
+  "a3",
+  "a3Color",
+  "monoDuplex",
+  "colorDuplex",
+  "a3Duplex",
+  "a3ColorDuplex",
+  "a2",
+  "a2Color",
+  "a1",
+  "a1Color",
+  "a0",
+  "a0Color",
+  "area",
+  "areaColor",
+  "length",
+  "lengthColor",
+  "sheet",
+  "vat",
+] as const satisfies readonly PriceFieldName[];
+
+type Fields = readonly (PriceFieldName | undefined)[];
+
+export function PriceImport({ close }: { readonly close: () => void }) {
+  const { say } = useWords();
+  const [list, setList] = useState<Blob>();
+  const { mutate, data, error } = useAction(
+    async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
+      const columns = chosen?.map((each) => each ?? "").join(",");
+      const preview = await uploadList("POST /api/v1/prices/preview", file, { columns });
+      setList(file);
+      return preview;
+    },
+    { refetch: false },
+  );
+  return (
+    <Stack>
+      {!data && <ListUpload bring={(file) => mutate({ file })} />}
+      <ProblemNotice error={error} />
+      {data && list && (
+        <>
+          <ListColumns
+            columns={data.columns}
+            fields={fields}
+            labelOf={(field) => say(`import.price.${field}`)}
+            choose={(chosen) => mutate({ file: list, chosen })}
+          />
+          <UnusedInput unused={data.unused} />
+          <ImportSummary preview={data} close={close} />
+        </>
+      )}
+    </Stack>
+  );
+}
+
+function ImportSummary({
+  preview: { prices, refused },
+  close,
+}: {
+  readonly preview: PriceListPreview;
+  readonly close: () => void;
+}) {
+  const { say, money, language } = useWords();
+  const { error, isPending, mutate } = useSetPrices(close);
+  return (
+    <>
+      {prices.length === 0 && <Text role="status">{say("import.prices.none")}</Text>}
+      {prices.length > 0 && (
+        <Table>
+          <Table.Tbody>
+            {prices.map(({ name, mono, color, ...others }) => (
+              <Table.Tr key={name}>
+                <Table.Td fw={550}>{name}</Table.Td>
+                <Table.Td className="figures">{money(mono)}</Table.Td>
+                <Table.Td className="figures">{money(color)}</Table.Td>
+                <Table.Td className="figures">{formatSizePrices({ language, money }, others)}</Table.Td>
+              </Table.Tr>
+            ))}
+          </Table.Tbody>
+        </Table>
+      )}
+      <RefusedRows rows={refused} />
+      <ProblemNotice error={error} />
+      <Group>
+        <Button disabled={prices.length === 0} loading={isPending} onClick={() => mutate(prices)}>
+          {say("import.prices.go", { n: prices.length })}
+        </Button>
+      </Group>
+    </>
+  );
+}
+
+type ListedPrice = PriceListPreview["prices"][number];
+
+const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
+  callApi("PUT /api/v1/prices/{price}", {
+    params: { price: name },
+    body: { ...prices, sizes: { ...prices.sizes, ...omitUndefined({ a3 }) } },
+  });
+
+/** Undoes the import of one price profile: restores its previous prices, or deletes it if it was new. */
+function restorePrice(listed: ListedPrice, previous: PriceView | undefined): Promise<unknown> {
+  const params = { price: listed.name };
+  if (!previous) return callApi("DELETE /api/v1/prices/{price}", { params });
+  const { mono, color, sizes, tariff, largeFormat, sheet, vat } = withRemovals(previous, listed);
+  return callApi("PUT /api/v1/prices/{price}", {
+    params,
+    body: {
+      mono,
+      color,
+      sizes: { a3: 1000, ...sizes },
+      tariff,
+      sheet,
+      vat,
+      ...(largeFormat === undefined ? {} : { largeFormat }),
+    },
+  });
+}
+
+function useSetPrices(close: () => void) {
+  const { say } = useWords();
+  const existingPrices = usePrices();
+  return useAction(
+    async (prices: readonly ListedPrice[]) => {
+      for (const price of prices) await setPrice(price);
+      return prices;
+    },
+    {
+      onSuccess: close,
+      toast: (prices) => ({
+        sentence: say("import.prices.done", { n: prices.length }),
+        undo: () =>
+          Promise.all(
+            prices.map((listed) =>
+              restorePrice(
+                listed,
+                existingPrices.find((price) => price.name === listed.name),
+              ),
+            ),
+          ),
+      }),
+    },
+  );
+}

@@ -1,0 +1,95 @@
+// Buttons that query a printer again, calibrate it, print a test page, record it, take it out of service or remove it.
+import { Button, Menu, Text } from "@mantine/core";
+import { useState } from "react";
+import { useLocation } from "wouter";
+import { Aside } from "#admin/parts/frame/drawer.tsx";
+import { MoreMenu } from "#admin/parts/record.tsx";
+import { Recording } from "#admin/parts/recording.tsx";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import { useAction, useApiAction } from "#shared/actions.ts";
+import { callApi } from "#shared/api.ts";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+
+const needsCalibration = ({ evidence, singleCopies, countsNothing, uri }: PrinterView) =>
+  evidence ? singleCopies : !countsNothing && !uri.startsWith("folder:");
+
+/** Returns the buttons for the head of a printer's page, and the outcome of the last one, to show below the head. */
+export function usePrinterActions(printer: PrinterView) {
+  const [, navigate] = useLocation();
+  const { say } = useWords();
+  const { name, uri, price, comment = "", title = "" } = printer;
+  const [isRecording, setRecording] = useState(false);
+  const params = { printer: name };
+  const savePrinter = (extra: { kept?: string; keepsDevice?: boolean; outOfService?: boolean }) =>
+    callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, price, title, comment, ...extra } });
+  const isOtherDevice = printer.formerModel !== undefined || printer.reasons.includes("printer-replaced");
+  const refresh = useAction(() => savePrinter({ keepsDevice: !isOtherDevice }));
+  const service = useAction(() => savePrinter({ keepsDevice: true, outOfService: !printer.outOfService }));
+  const calibrate = useApiAction("POST /api/v1/printers/{printer}/calibration", { params });
+  const testPage = useApiAction("POST /api/v1/printers/{printer}/test-page", { params });
+  const remove = useApiAction(
+    "DELETE /api/v1/printers/{printer}",
+    { params },
+    {
+      onSuccess: () => navigate("/admin/printers"),
+      toast: ({ kept }) => ({
+        sentence: say("admin.printer.removed", { name: title || name }),
+        undo: () => savePrinter({ kept }),
+      }),
+    },
+  );
+  /** Clear the previous action's result, so that it is not mistaken for this one's. */
+  const press = (act: { readonly mutate: () => void }): void => {
+    for (const other of [refresh, service, calibrate, testPage, remove]) if (!other.isPending) other.reset();
+    act.mutate();
+  };
+  const acts = [
+    ...(printer.passesOn ? [] : [{ act: calibrate, label: say("admin.printer.calibrate") }]),
+    { act: refresh, label: say(isOtherDevice ? "discovery.accept" : "admin.printer.again") },
+    { act: testPage, label: say("test-page") },
+    { act: service, label: say(printer.outOfService ? "printer.in-service" : "printer.out-of-service") },
+  ];
+  // At a jam the head needs its room for the repair and the waiting documents.
+  const { head = [], menu = [] } = Object.groupBy(acts, ({ act }) =>
+    (printer.outOfService ? act !== service : printer.state === "stopped" || act === service) ||
+    (act === calibrate && !needsCalibration(printer))
+      ? "menu"
+      : "head",
+  );
+  const buttons = (
+    <>
+      {head.map(({ act, label }) => (
+        <Button key={label} variant="default" loading={act.isPending} onClick={() => press(act)}>
+          {label}
+        </Button>
+      ))}
+      <MoreMenu>
+        {menu.map(({ act, label }) => (
+          <Menu.Item key={label} disabled={act.isPending} onClick={() => press(act)}>
+            {label}
+          </Menu.Item>
+        ))}
+        <Menu.Item onClick={() => setRecording(true)}>{say("recording.title")}</Menu.Item>
+        <Menu.Item c="var(--quoin-danger)" onClick={() => press(remove)}>
+          {say("admin.remove")}
+        </Menu.Item>
+      </MoreMenu>
+    </>
+  );
+  const outcome = (
+    <>
+      {calibrate.isPending && <Text role="status">{say("admin.printer.calibrating")}</Text>}
+      {testPage.isPending && <Text role="status">{say("test-page.printing")}</Text>}
+      {testPage.data && <Text role="status">{say("test-page.printed", { name: title || name })}</Text>}
+      {refresh.data && !refresh.data.reached && <Text role="status">{refresh.data.sentence}</Text>}
+      <ProblemNotice
+        error={refresh.error ?? service.error ?? calibrate.error ?? testPage.error ?? remove.error}
+      />
+      <Aside title={say("recording.title")} close={() => setRecording(false)}>
+        {isRecording && <Recording device={`printers/${name}`} />}
+      </Aside>
+    </>
+  );
+  return { buttons, outcome };
+}

@@ -1,0 +1,143 @@
+// Text for the kiosk screens that show documents: page counts, prices, warnings and refusals.
+import { useContext, useMemo } from "react";
+import { CurrencyContext, useWords, type Words } from "#shared/languages/words.tsx";
+import { messageSentence } from "#words/messages.ts";
+import { refusedPriceKey } from "#words/money/missing-price.ts";
+import { offerHint, offerSentences, priceOrOfferedText } from "#words/money/offered-pages.ts";
+import { restSentences } from "#words/printing/rest.ts";
+import { differenceSentences } from "#words/printing/size-change.ts";
+import { faultSentence } from "#words/problems/faults.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { reviewSentence } from "#words/reasons.ts";
+import type { EndedJob, ListRow, Problem, ScreenOf } from "../screens.ts";
+import { buildWording, sanitizeText, translateReasons, type Wording } from "../wording.ts";
+
+export interface JobWording extends Wording {
+  readonly problem: (problem: Problem) => string;
+  readonly describeMessage: (message: ScreenOf<"told">["message"]) => string;
+  /** Formats the number of pages and copies. Empty while they are unknown. */
+  readonly amount: (row: ListRow) => string;
+  readonly ink: (row: ListRow) => string;
+  readonly facts: (row: ListRow) => string;
+  /** Lists the warnings to show before the user confirms printing. */
+  readonly listWarnings: (row: ListRow) => readonly string[];
+  /** Formats the price, or says why there is none yet. */
+  readonly price: (row: ListRow) => string;
+  /** Says what a quota offers of the document, in full sentences or as a hint beside its price. */
+  readonly offer: (row: ListRow) => readonly string[];
+  readonly offerHint: (row: ListRow) => string | undefined;
+  readonly review: (ended: EndedJob) => string;
+}
+
+/**
+ * Says whether it is unknown what was printed, because the printer became unreachable or stopped without a
+ * count.
+ */
+export const isOutcomeUnknown = ({ review, waits, impressions = 0 }: EndedJob): boolean =>
+  !waits &&
+  (review === "printer-lost" ||
+    review === "stopped-without-count" ||
+    (review === "may-come-out" && impressions === 0));
+
+/** Returns the document formatters for the page's language and currency. */
+export function useJobWording(): JobWording {
+  const words = useWords();
+  const currency = useContext(CurrencyContext);
+  return useMemo(() => buildJobWording(words, currency), [words, currency]);
+}
+
+function buildJobWording(words: Words, currency: string): JobWording {
+  const { language, say, money } = words;
+  const wording = buildWording(words);
+  const ink = ({ color, impressions }: ListRow): string =>
+    impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono");
+  const amount = ({ impressions, copies }: ListRow): string => {
+    // Show the pages per copy, if the total divides evenly by the number of copies. Two copies with 6 pages
+    // in total are shown as "3 pages × 2", because "6 pages × 2" would read as twelve pages.
+    const pagesPerCopy =
+      impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined;
+    const pages = impressions === undefined ? "" : say("screen.pages", { n: pagesPerCopy ?? impressions });
+    const times =
+      copies > 1 && (impressions === undefined || pagesPerCopy !== undefined)
+        ? say("screen.copies-times", { n: copies })
+        : "";
+    return `${pages} ${times}`.trim();
+  };
+  return {
+    ...wording,
+    problem: (problem) =>
+      "fault" in problem
+        ? faultSentence(language, problem.fault)
+        : refusalSentence(language, problem, currency),
+    describeMessage: (message) =>
+      messageSentence(
+        language,
+        message,
+        currency,
+        sanitizeText(message.title ?? "") || say("screen.untitled"),
+      ),
+    listWarnings: (row) => {
+      const {
+        printer: printerId,
+        price: localPrice,
+        stopped,
+        ruled = [],
+        ruledActivity,
+        nearest,
+        away,
+        sentTwice,
+      } = row;
+      const printer = words.printerName(printerId ?? "");
+      return [
+        ...restSentences(words, row.rest),
+        ...(sentTwice ? [say("refused.job-sent-twice")] : []),
+        ...(away ? [say("job.away.why", { box: away.box })] : []),
+        ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),
+        ...differenceSentences(language, printer, row),
+        ...(row.colorEstimated ? [say("job.color-estimated")] : []),
+        ...ruled.map((change) => say(`rule.becomes.${change}`)),
+        ...(ruledActivity === undefined ? [] : [say("rule.becomes.activity", { activity: ruledActivity })]),
+        ...(nearest
+          ? [
+              localPrice !== undefined && !stopped
+                ? say("screen.cheaper", {
+                    here: money(localPrice),
+                    printer: words.printerName(nearest.printer),
+                    total: money(nearest.price),
+                  })
+                : say(nearest.here ? "screen.nearest" : "screen.nearest.elsewhere", {
+                    printer: words.printerName(nearest.printer),
+                    total: money(nearest.price),
+                  }),
+            ]
+          : []),
+      ];
+    },
+    amount,
+    ink,
+    facts: (row) => [amount(row), ink(row)].filter((text) => text !== "").join(" · "),
+    offer: (row) => offerSentences(words, row),
+    offerHint: (row) => offerHint(words, row),
+    price: ({ price, offer, refusal, checking, away, lock }) =>
+      away
+        ? words.away(away)
+        : lock
+          ? say(`lock.${lock}.short`)
+          : price === undefined
+            ? say(
+                refusal
+                  ? refusedPriceKey(refusal, "screen.impossible")
+                  : checking
+                    ? "screen.examining"
+                    : "screen.pricing",
+              )
+            : priceOrOfferedText(words, { price, offer }),
+    review: ({ waits, printer, reasons = [], review }) => {
+      if (!waits) return review === undefined ? "" : (reviewSentence(language, review) ?? "");
+      const reasonTexts = [...new Set(translateReasons(language, reasons))];
+      return reasonTexts.length === 0
+        ? ""
+        : say("screen.result.why", { printer: words.printerName(printer), reasons: reasonTexts.join(", ") });
+    },
+  };
+}

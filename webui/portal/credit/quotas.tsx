@@ -1,0 +1,26 @@
+// Shows how much is left of each of the user's quotas.
+import { Card, Stack } from "@mantine/core";
+import { QuotaBar } from "#shared/money/quota-bar.tsx";
+import { useApi } from "#shared/queries.ts";
+
+export function MyQuotas() {
+  const { data } = useApi("GET /api/v1/me/quotas");
+  if (!data || data.lines.length === 0) return null;
+  return (
+    <Card bg="var(--quoin-card)" shadow="sm" p="md">
+      <Stack gap="sm">
+        {data.lines.map((line) => {
+          // Offered pages that are set aside for a box are still the user's.
+          const left = line.beyond ? Math.max(0, line.limit - line.used) : line.left;
+          return (
+            <QuotaBar
+              key={`${line.kind} ${line.name} ${line.unit}`}
+              line={{ ...line, left, aside: [] }}
+              isOwn={line.kind === "user"}
+            />
+          );
+        })}
+      </Stack>
+    </Card>
+  );
+}

@@ -1,0 +1,131 @@
+// The user's usage in a period: a ring chart of prints, copies, scans and faxes with its figures, and the
+// paper used.
+import { Group, SegmentedControl, Skeleton, Text } from "@mantine/core";
+import { IconLeaf } from "@tabler/icons-react";
+import { useState } from "react";
+import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { formatDecimal } from "#words/format.ts";
+import { CollapsibleSection } from "../collapsible-section.tsx";
+import classes from "./use.module.css";
+
+const periods = ["month", "days", "year"] as const;
+const services = ["copy", "print", "scan", "fax"] as const;
+type Period = (typeof periods)[number];
+type Services = Readonly<
+  Record<(typeof services)[number], { readonly impressions: number; readonly percent: number }>
+>;
+
+export function Usage() {
+  const { say, money } = useWords();
+  const [period, setPeriod] = useState<Period>("days");
+  const { data } = useApi("GET /api/v1/me/use", { query: { period }, keepsPrevious: true });
+  return (
+    <CollapsibleSection title={say("portal.use.title")} open>
+      <SegmentedControl
+        aria-label={say("portal.use.period")}
+        value={period}
+        onChange={(chosen) => setPeriod(chosen as Period)}
+        data={periods.map((value) => ({ value, label: say(`portal.use.${value}`) }))}
+      />
+      {data ? (
+        <>
+          <Group gap="lg" wrap="nowrap" align="center">
+            <RingChart of={data.services} />
+            <UsageTable of={data.services} />
+          </Group>
+          <Text size="sm" className="figures">
+            {[
+              say("portal.use.color", { n: data.color }),
+              say("portal.use.sheets", { n: data.sheets }),
+              say("portal.use.charged", { amount: money(data.charged) }),
+            ]
+              .filter(Boolean)
+              .join(" · ")}
+          </Text>
+          <PaperUse {...data.paper} sheets={data.sheets} spared={data.spared} />
+        </>
+      ) : (
+        <Skeleton h={252} />
+      )}
+    </CollapsibleSection>
+  );
+}
+
+/** Ring chart of the figures beside it. It adds no information, so it is hidden from screen readers. */
+function RingChart({ of }: { readonly of: Services }) {
+  let cumulativePercent = 0;
+  return (
+    <svg className={classes.ring} viewBox="0 0 42 42" aria-hidden="true">
+      <circle className={classes.none} cx="21" cy="21" r="16" pathLength="100" />
+      {services.map((service) => {
+        const { percent } = of[service];
+        const offset = -cumulativePercent;
+        cumulativePercent += percent;
+        return percent === 0 ? null : (
+          <circle
+            key={service}
+            data-of={service}
+            cx="21"
+            cy="21"
+            r="16"
+            pathLength="100"
+            strokeDasharray={`${percent} ${100 - percent}`}
+            strokeDashoffset={offset}
+            transform="rotate(-90 21 21)"
+          />
+        );
+      })}
+    </svg>
+  );
+}
+
+function UsageTable({ of }: { readonly of: Services }) {
+  const { say } = useWords();
+  return (
+    <table className={`${classes.numbers} figures`}>
+      <tbody>
+        {services.map((service) => (
+          <tr key={service}>
+            <td>
+              <svg className={classes.sample} viewBox="0 0 12 12" aria-hidden="true">
+                <rect data-of={service} width="12" height="12" rx="3" />
+              </svg>
+            </td>
+            <th scope="row">{say(`portal.use.${service}`)}</th>
+            <td>{say("portal.use.percent", { percent: of[service].percent })}</td>
+            <td className={classes.pages}>{say("portal.pages", { n: of[service].impressions })}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface PaperUseProps {
+  readonly trees: number;
+  readonly sheetsPerTree: number;
+  readonly source: string;
+  readonly sheets: number;
+  readonly spared: number;
+}
+
+function PaperUse({ trees, sheetsPerTree, source, sheets, spared }: PaperUseProps) {
+  const { say, language } = useWords();
+  return (
+    <Group gap="sm" wrap="nowrap" align="flex-start">
+      <IconLeaf aria-hidden color="var(--mantine-color-teal-text)" style={{ flexShrink: 0 }} />
+      <div>
+        <Text className="figures">
+          {say("portal.paper.trees", {
+            sheets: say("portal.use.sheets", { n: sheets }),
+            trees: formatDecimal(language, trees, 2),
+          })}
+        </Text>
+        {spared > 0 && <Text className="figures">{say("portal.paper.spared", { n: spared })}</Text>}
+        <Hint className="figures">{say("portal.paper.source", { n: sheetsPerTree, source })}</Hint>
+      </div>
+    </Group>
+  );
+}

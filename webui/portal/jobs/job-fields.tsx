@@ -1,0 +1,58 @@
+// Form for a waiting job's custom fields, as defined by the administrator.
+import { Select } from "@mantine/core";
+import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { useFields } from "#shared/forms/fields.ts";
+import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { maxLengthOf } from "#shared/limits.ts";
+
+export function JobFields({ job }: { readonly job: MyJobView }) {
+  const { say } = useWords();
+  // The form holds only the fields that the user changed, so the others follow the job.
+  const form = useFields<{ typed: Record<string, string> }>({ typed: {} });
+  const { typed } = form.values;
+  const save = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    { params: { job: job.id }, body: { fields: typed } },
+    { onSuccess: () => form.reset(), refetch: "awaited" },
+  );
+  const { extras = [] } = job;
+  const textOf = (name: string): string => typed[name] ?? job.fields?.[name] ?? "";
+  const setField = (name: string, value: string): void =>
+    form.setValues({ typed: { ...typed, [name]: value } });
+  const isMissing = extras.some(({ name, required }) => required && textOf(name).trim() === "");
+  return (
+    <Form action={save} isReady={!isMissing && Object.keys(typed).length > 0} gap="sm">
+      {extras.map(({ name, title, required, choices }) =>
+        choices ? (
+          <Select
+            key={name}
+            size="md"
+            label={title}
+            required={required}
+            data={choices}
+            value={textOf(name) || null}
+            allowDeselect={!required}
+            onChange={(value) => setField(name, value ?? "")}
+          />
+        ) : (
+          <TextField
+            key={name}
+            size="md"
+            label={title}
+            required={required}
+            maxLength={maxLengthOf("PATCH /api/v1/me/jobs/{job}", "fields")}
+            value={textOf(name)}
+            change={(text) => setField(name, text)}
+          />
+        ),
+      )}
+      <SubmitButton size="md" variant="default">
+        {say("job.fields.save")}
+      </SubmitButton>
+      <ProblemNotice error={save.error} />
+    </Form>
+  );
+}

@@ -1,0 +1,80 @@
+// Questions that the user must answer before a job prints: its activity, required fields, or a print rule's
+// confirmation.
+import { Button, Stack, Text } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { useState } from "react";
+import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { SelectField } from "#shared/forms/select-field.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
+import { activityLabel } from "#words/money/purses.ts";
+import { JobFields } from "./job-fields.tsx";
+
+export function PrintQuestions({ job }: { readonly job: MyJobView }) {
+  const { say } = useWords();
+  const { activities, agree, fields } = job.asked ?? {};
+  const { mutate, error, isPending } = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    (body: { activity: string } | { agreed: true }) => ({ params: { job: job.id }, body }),
+    { refetch: "awaited" },
+  );
+  return (
+    <Stack gap="sm">
+      {activities ? (
+        <ActivitySelect choose={(activity) => mutate({ activity })} isChoosing={isPending} />
+      ) : fields ? (
+        <JobFields job={job} />
+      ) : (
+        <>
+          <Text>{agree === undefined || agree === "" ? say("refused.rule-asks") : agree}</Text>
+          <Button size="lg" loading={isPending} onClick={() => mutate({ agreed: true })}>
+            {say("job.agree")}
+          </Button>
+        </>
+      )}
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}
+
+interface ActivitySelectProps {
+  readonly choose: (activity: string) => void;
+  readonly isChoosing: boolean;
+}
+
+/**
+ * Activity picker. The box does the searching, because a site may have thousands; the last one used comes
+ * first.
+ */
+function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
+  const { say, language } = useWords();
+  const [typed, setTyped] = useState("");
+  const [search] = useDebouncedValue(typed, 150);
+  const { data } = useApi("GET /api/v1/me/activities", {
+    query: search === "" ? {} : { search },
+    keepsPrevious: true,
+  });
+  return (
+    <SelectField
+      size="md"
+      label={say("job.activity.ask")}
+      placeholder={say("job.activity.choose")}
+      data={
+        data?.activities.map(({ name, title }) => ({
+          value: name,
+          label: title === undefined ? activityLabel(language, name) : `${name} · ${title}`,
+        })) ?? []
+      }
+      filter={({ options }) => options}
+      searchable
+      searchValue={typed}
+      onSearchChange={setTyped}
+      nothingFoundMessage={say("job.activity.none")}
+      disabled={isChoosing}
+      value={null}
+      change={choose}
+    />
+  );
+}

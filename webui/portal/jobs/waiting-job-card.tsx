@@ -1,0 +1,470 @@
+// Card of one waiting job, with its options, printer, price and print button.
+import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
+import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
+import { useState } from "react";
+import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
+import { useApiAction } from "#shared/actions.ts";
+import { Problem } from "#shared/api.ts";
+import { ActionButton } from "#shared/buttons.tsx";
+import { CheckboxField } from "#shared/forms/choices.tsx";
+import { LongSelect } from "#shared/forms/long-select.tsx";
+import { useWords } from "#shared/languages/words.tsx";
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import { Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "#shared/layout/states.tsx";
+import { OfferNotice } from "#shared/money/offer-notice.tsx";
+import { sanitizeName } from "#shared/names.ts";
+import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
+import {
+  formatPrinterLabel,
+  type PrinterPlace,
+  scannedCodeOf,
+  toKnownPrinterState,
+  useChosenPrinter,
+  wrappingButtonProps,
+} from "./printer-choice.tsx";
+import { JobThumbnail } from "./thumbnail.tsx";
+import classes from "./waiting.module.css";
+
+/** Loaded lazily, because the option fields are as large a download as the rest of the page. */
+const JobOptions = lazySection(() => import("./job-options.tsx").then((file) => file.JobOptions), 61);
+
+/**
+ * Loaded lazily. Meanwhile a placeholder 44 px high, the height of a typical price breakdown, takes its
+ * place.
+ */
+const PriceBreakdown = lazySection(
+  () => import("./price-breakdown.tsx").then((file) => file.PriceBreakdown),
+  44,
+);
+
+const PayAnywayButton = lazySection(() => import("./pay-anyway.tsx").then((file) => file.PayAnywayButton), 0);
+const JobOrder = lazySection(() => import("./order.tsx").then((file) => file.JobOrder), 110);
+const PrintRoomLink = lazySection(() => import("./order.tsx").then((file) => file.PrintRoomLink), 0);
+const RuleNotices = lazySection(() => import("./rule-notices.tsx").then((file) => file.RuleNotices), 24);
+const PrintInBlackOffer = lazySection(
+  () => import("./rule-notices.tsx").then((file) => file.PrintInBlackOffer),
+  92,
+);
+const ApprovalNotice = lazySection(
+  () => import("./rule-notices.tsx").then((file) => file.ApprovalNotice),
+  92,
+);
+const PrintQuestions = lazySection(
+  () => import("./print-questions.tsx").then((file) => file.PrintQuestions),
+  74,
+);
+const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => file.JobPayer), 67);
+const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
+const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
+const JobRest = lazySection(() => import("./job-rest.tsx").then((file) => file.JobRest), 42);
+const FinishElsewhereButton = lazySection(
+  () => import("./job-rest.tsx").then((file) => file.FinishElsewhereButton),
+  50,
+);
+const UnlockForm = lazySection(() => import("./unlock.tsx").then((file) => file.UnlockForm), 120);
+
+export interface JobCardProps {
+  readonly job: MyJobView;
+  readonly remove?: () => void;
+  /** Says that the job is somebody else's. */
+  readonly disown?: () => void;
+  /** The job belongs to another user, so its options cannot be changed. */
+  readonly fixed?: boolean;
+  /** State of the job's checkbox, if the list allows selecting several jobs. */
+  readonly chosen?: { readonly is: boolean; readonly set: (is: boolean) => void };
+}
+
+export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardProps) {
+  const { say } = useWords();
+  const [isEditing, setEditing] = useState(false);
+  const [showsMore, setShowsMore] = useState(false);
+  const hasMore = job.mayDisown && remove && disown;
+  const title = sanitizeName(job.title) || say("portal.untitled");
+  return (
+    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="article" aria-label={title}>
+      <Stack gap="sm">
+        <Group justify="space-between" wrap="nowrap" align="flex-start">
+          <Group wrap="nowrap" align="flex-start" miw={0}>
+            {chosen ? (
+              // biome-ignore lint/a11y/noLabelWithoutControl: the checkbox names itself, and the picture is a part of its target
+              <label className={classes.choice} data-chosen={chosen.is}>
+                <JobThumbnail job={job} />
+                <CheckboxField
+                  className={classes.check}
+                  aria-label={say("portal.together.choose", { title })}
+                  value={chosen.is}
+                  change={chosen.set}
+                  size="md"
+                />
+              </label>
+            ) : (
+              <JobThumbnail job={job} />
+            )}
+            <Box miw={0}>
+              <Text
+                fw={600}
+                lineClamp={2}
+                style={{ overflowWrap: "anywhere" }}
+                dir="auto"
+                {...(job.away ? { c: "dimmed" } : {})}
+              >
+                {title}
+              </Text>
+              <JobSummary job={job} />
+            </Box>
+          </Group>
+          {job.held && (
+            <Group gap={4} wrap="nowrap">
+              {job.impressions !== undefined && !fixed && job.order === undefined && (
+                <Toggle label={say("portal.change")} Icon={IconAdjustments} is={isEditing} set={setEditing} />
+              )}
+              {hasMore && (
+                <Toggle label={say("portal.job.more")} Icon={IconDots} is={showsMore} set={setShowsMore} />
+              )}
+              {remove && !hasMore && <DeleteButton remove={remove} />}
+            </Group>
+          )}
+        </Group>
+        {hasMore && showsMore && <MoreActions remove={remove} disown={disown} />}
+        <JobWarnings job={job} />
+        {job.held && job.rest && <JobRest job={job} isEditing={isEditing} />}
+        {isEditing && job.order === undefined && <JobOptions job={job} />}
+        {!job.held ? (
+          <PrintingStatus job={job} />
+        ) : job.order === undefined ? (
+          <JobRelease job={job} explained={isEditing} fixed={fixed} />
+        ) : (
+          <JobOrder job={job} />
+        )}
+        {isEditing && job.order === undefined && <PrintRoomLink job={job} />}
+      </Stack>
+    </Card>
+  );
+}
+
+const waitReasons = ["copier-code-missing", "job-waited-too-long", "pool-stopped", "watermark-unavailable"];
+
+/**
+ * Warnings about a job: its document is stored on an unreachable box, its printing is postponed, it was sent
+ * twice, or it waits for a reason that its printers do not show.
+ */
+function JobWarnings({ job }: { readonly job: MyJobView }) {
+  const { say, away } = useWords();
+  return (
+    <>
+      {job.away && (
+        <div>
+          <StatusBadge tone="unknown">{away(job.away)}</StatusBadge>
+          <Text size="sm">{say("job.away.why", { box: job.away.box })}</Text>
+        </div>
+      )}
+      {job.later && (
+        <div>
+          <StatusBadge tone="waiting">{say(`job.later.${job.later}`)}</StatusBadge>
+          <Text size="sm">{say("job.later.why")}</Text>
+        </div>
+      )}
+      {waitReasons.includes(job.question?.code ?? "") && <Text size="sm">{job.question?.sentence}</Text>}
+      {job.sentTwice && (
+        <div>
+          <StatusBadge tone="needs">{say("job.twice")}</StatusBadge>
+          <Text size="sm">{say("refused.job-sent-twice")}</Text>
+        </div>
+      )}
+    </>
+  );
+}
+
+interface ToggleProps {
+  readonly label: string;
+  readonly Icon: typeof IconDots;
+  readonly is: boolean;
+  readonly set: (is: boolean) => void;
+}
+
+function Toggle({ label, Icon, is, set }: ToggleProps) {
+  return (
+    <ActionIcon
+      variant="subtle"
+      color="gray"
+      size={44}
+      aria-label={label}
+      title={label}
+      aria-expanded={is}
+      onClick={() => set(!is)}
+    >
+      <Icon aria-hidden />
+    </ActionIcon>
+  );
+}
+
+function DeleteButton({ remove }: { readonly remove: () => void }) {
+  const { say } = useWords();
+  const label = say("portal.delete");
+  return (
+    <ActionIcon variant="subtle" color="red" size={44} aria-label={label} title={label} onClick={remove}>
+      <IconTrash aria-hidden />
+    </ActionIcon>
+  );
+}
+
+function MoreActions({ remove, disown }: Required<Pick<JobCardProps, "remove" | "disown">>) {
+  const { say } = useWords();
+  return (
+    <Stack gap="xs">
+      <Button variant="default" leftSection={<IconTrash size={18} aria-hidden />} onClick={remove}>
+        {say("portal.delete")}
+      </Button>
+      <Button variant="default" leftSection={<IconArrowBackUp size={18} aria-hidden />} onClick={disown}>
+        {say("portal.not-mine")}
+      </Button>
+      <Hint ta="center">{say("portal.not-mine.hint")}</Hint>
+    </Stack>
+  );
+}
+
+function JobSummary({ job }: { readonly job: MyJobView }) {
+  const { say } = useWords();
+  const { impressions: pages, impressionsColor = 0, copies = 1 } = job;
+  const isInColor = job.colored && job.color !== "monochrome";
+  const facts =
+    pages === undefined
+      ? []
+      : [
+          say("portal.pages", { n: pages }),
+          isInColor && impressionsColor > 0 && impressionsColor < pages
+            ? say("portal.color-pages", { n: impressionsColor })
+            : say(isInColor ? "portal.in-color" : "portal.in-black"),
+          copies > 1 && !job.rest?.page ? say("portal.copies-of", { n: copies }) : "",
+          job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
+        ];
+  return (
+    <>
+      <Hint className="figures">{facts.filter((fact) => fact !== "").join(" · ")}</Hint>
+      {job.colorEstimated && <Hint>{say("job.color-estimated")}</Hint>}
+    </>
+  );
+}
+
+/**
+ * Picks the printer for this job. It is the printer selected at the top of the page, or the only printer that
+ * the job can use, or a printer that the user picks for this job alone.
+ */
+function useJobPrinter({ places }: MyJobView): {
+  readonly place: PrinterPlace | undefined;
+  readonly wanted: string | null;
+  choose(printer: string): void;
+} {
+  const pagePrinter = useChosenPrinter();
+  const [choice, setChoice] = useState<{ readonly page: string; readonly printer: string }>();
+  // Choose the job's printer again only when the user changes the printer selected on the page. Later data
+  // from the box must never switch the printer without asking.
+  if (pagePrinter !== null && places.length > 0 && choice?.page !== pagePrinter) {
+    const [only, ...others] = places;
+    const isElsewhere = only !== undefined && others.length === 0 && only.printer !== pagePrinter;
+    setChoice({ page: pagePrinter, printer: isElsewhere ? only.printer : pagePrinter });
+  }
+  const selectedPrinter = choice?.printer ?? pagePrinter;
+  return {
+    place: places.find(({ printer }) => printer === selectedPrinter),
+    wanted: selectedPrinter,
+    choose: (printer) => pagePrinter !== null && setChoice({ page: pagePrinter, printer }),
+  };
+}
+
+interface JobReleaseProps {
+  readonly job: MyJobView;
+  readonly explained: boolean;
+  readonly fixed: boolean;
+}
+
+/** Who pays for a job at its printer, and the button that prints it there. */
+function JobRelease({ job, explained, fixed }: JobReleaseProps) {
+  const choice = useJobPrinter(job);
+  if (job.rest?.suggested) return null;
+  const quoted = choice.place?.price === undefined ? job : choice.place;
+  return (
+    <>
+      {job.purses && !fixed && !job.lock && (
+        <JobPayer job={job} value={quoted.price === undefined ? undefined : (quoted.purse ?? "credit")} />
+      )}
+      <ReleaseButton job={job} explained={explained} fixed={fixed} choice={choice} />
+    </>
+  );
+}
+
+function useRelease(job: MyJobView, place: PrinterPlace | undefined) {
+  const words = useWords();
+  const { say, printerName } = words;
+  return useApiAction(
+    "POST /api/v1/me/jobs/{job}/release",
+    (request: { printer: string; shown: number; effect: string; instead?: string }) => ({
+      params: { job: job.id },
+      body: { ...request, ...scannedCodeOf(request.printer) },
+    }),
+    {
+      toast: ({ impressions, reserved }, { printer }) =>
+        say("portal.printing", {
+          n: impressions,
+          printer: printerName(printer),
+          price: priceOrOfferedText(words, { price: reserved, offer: place?.offer }),
+        }),
+      refetch: "awaited",
+      retries: false,
+    },
+  );
+}
+
+/**
+ * Button that releases a job. It shows exactly the pages, printer and price that will be printed and charged.
+ */
+function ReleaseButton({
+  job,
+  explained,
+  fixed,
+  choice,
+}: JobReleaseProps & { readonly choice: ReturnType<typeof useJobPrinter> }) {
+  const words = useWords();
+  const { say, printerName } = words;
+  const { place, wanted: selectedPrinter, choose } = choice;
+  const { mutate, error, isPending } = useRelease(job, place);
+  if (job.lock) return <UnlockForm job={{ ...job, lock: job.lock }} />;
+  if (place?.inBlack !== undefined)
+    return <PrintInBlackOffer job={job} sentence={place.sentence} price={place.inBlack} />;
+  if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined))
+    return <RefusedJob job={job} place={place} fixed={fixed} />;
+  if (job.asked) return <PrintQuestions job={job} />;
+  if (job.places.length === 0 || selectedPrinter === null)
+    return <StatusBadge tone="waiting">{say("job.checking")}</StatusBadge>;
+  if (place?.price === undefined)
+    return <OtherPrinterChoice job={job} wanted={selectedPrinter} place={place} choose={choose} />;
+  if (place.approval && place.lacks?.code.startsWith("rule-"))
+    return <ApprovalNotice job={job} place={place} />;
+  const { printer, price, effect = "none", missing, state } = place;
+  const name = printerName(printer);
+  return (
+    <Stack gap="sm">
+      {state !== "idle" && (
+        <StatusBadge
+          tone={toneOfPrinter(state)}
+        >{`${name} · ${say(`printer.${toKnownPrinterState(state)}`)}`}</StatusBadge>
+      )}
+      {place.otherwise?.map((sentence) => (
+        <Text key={sentence} size="sm" fw={place.asksSize ? 600 : 400}>
+          {sentence}
+        </Text>
+      ))}
+      {(place.ruled || place.ruledActivity !== undefined || place.cheaper) && (
+        <RuleNotices
+          job={job}
+          place={place}
+          move={({ price: shown, ...cheaperPrinter }) =>
+            mutate({ effect: "none", ...cheaperPrinter, shown, instead: printer })
+          }
+        />
+      )}
+      {place.offer && place.offer.beyond !== "refuse" && <OfferNotice job={place} />}
+      <ProblemNotice error={error} />
+      {error && place.offer && !place.offer.cutOff && (
+        <PayAnywayButton error={error} pay={(shown) => mutate({ printer, shown, effect })} />
+      )}
+      {words.charges && (explained || missing !== undefined) && (
+        <PriceBreakdown job={job} printer={printer} price={price} />
+      )}
+      {place.lacks === undefined ? (
+        <Button
+          {...wrappingButtonProps}
+          size="lg"
+          loading={isPending}
+          variant={job.rest?.printer === printer || place.cheaper ? "default" : "filled"}
+          className="figures"
+          onClick={() => mutate({ printer, shown: price, effect })}
+        >
+          {say("portal.print", {
+            n: job.impressions ?? 0,
+            printer: name,
+            price: priceOrOfferedText(words, place),
+          })}
+        </Button>
+      ) : (
+        <Shortage job={job} place={place} fixed={fixed} />
+      )}
+    </Stack>
+  );
+}
+
+/** Explains why no printer takes the job. */
+function RefusedJob({
+  job,
+  place,
+  fixed,
+}: Omit<JobReleaseProps, "explained"> & { readonly place: PrinterPlace | undefined }) {
+  return (
+    <>
+      <ProblemNotice
+        error={new Problem({ code: job.problem ?? "", status: 0, detail: job.sentence ?? "" })}
+      />
+      {place && <WaysOut job={job} place={place} fixed={fixed} />}
+    </>
+  );
+}
+
+interface OtherPrinterChoiceProps {
+  readonly job: MyJobView;
+  readonly wanted: string;
+  readonly place: PrinterPlace | undefined;
+  readonly choose: (printer: string) => void;
+}
+
+/** Explains why the selected printer cannot print this job, and lets the user pick another. */
+function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoiceProps) {
+  const { say, priceText, printerName } = useWords();
+  const others = job.places.filter(({ price }) => price !== undefined);
+  return (
+    <Stack gap="sm">
+      <Text size="sm">
+        {place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}
+      </Text>
+      <LongSelect
+        aria-label={say("portal.where")}
+        size="md"
+        value=""
+        change={choose}
+        data={[
+          { value: "", label: say("portal.printer.choose"), disabled: true },
+          ...others.map(({ printer, price = 0, state }) => ({
+            value: printer,
+            label: withPrice(formatPrinterLabel(printerName(printer), state, say), priceText(price)),
+          })),
+        ]}
+      />
+    </Stack>
+  );
+}
+
+/** Status of a job that is printing, with a button to stop it. */
+function PrintingStatus({ job }: { readonly job: MyJobView }) {
+  const { say, printerName } = useWords();
+  // Report the outcome in a toast, because the job disappears from the list when it ends.
+  const stop = useApiAction(
+    "POST /api/v1/me/jobs/{job}/stop",
+    { params: { job: job.id } },
+    { toast: ({ sentence = "" }) => sentence },
+  );
+  const isStopped = job.state === "processing-stopped";
+  return (
+    <Stack gap="sm">
+      <StatusBadge tone={isStopped ? "needs" : "ready"}>
+        {job.printer === undefined
+          ? say("job.printing")
+          : say(isStopped ? "job.stopped-at" : "job.printing-at", { printer: printerName(job.printer) })}
+      </StatusBadge>
+      {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
+      {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
+      <ProblemNotice error={stop.error} />
+      <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>
+        {say("job.stop")}
+      </ActionButton>
+    </Stack>
+  );
+}

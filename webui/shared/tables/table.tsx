@@ -1,0 +1,474 @@
+// The table component used for every list in the console, with filter, sorting, column choice, CSV export and
+// a card layout on phones. The filter, sort order and hidden columns are kept in the URL.
+import {
+  ActionIcon,
+  Button,
+  Checkbox,
+  Group,
+  Menu,
+  Skeleton,
+  Stack,
+  Table,
+  Text,
+  Tooltip,
+  UnstyledButton,
+  VisuallyHidden,
+} from "@mantine/core";
+import { useMediaQuery } from "@mantine/hooks";
+import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
+import { type ReactNode, use, useMemo, useState } from "react";
+import { Link } from "wouter";
+import { foldForSearch } from "#words/index.ts";
+import { downloadCsv } from "../download.ts";
+import { TextField } from "../forms/form.tsx";
+import { type HintedKey, useWords, type Words } from "../languages/words.tsx";
+import { EmptyState } from "../layout/empty.tsx";
+import { PageTitleContext } from "../layout/page-title.ts";
+import { Hint, LoadError } from "../layout/states.tsx";
+import { type Column, completeColumn, type FullColumn } from "./columns.tsx";
+import { toCsv } from "./csv.ts";
+import { type Selection, SelectionBar } from "./selection-bar.tsx";
+import classes from "./table.module.css";
+import { collatorOf, type TableView, useTableView } from "./table-view.ts";
+
+export type { Column };
+
+export interface TableProps<Row> {
+  /** Name of the table, for screen readers and as the CSV's file name. By default the page's title. */
+  readonly name?: string;
+  readonly columns: readonly Column<Row>[] | ((words: Words) => readonly Column<Row>[]);
+  /** Undefined while the rows are loading. */
+  readonly rows: readonly Row[] | undefined;
+  /** Why the rows could not be loaded. Rows that were loaded earlier stay in view. */
+  readonly error?: unknown;
+  readonly keyOf: (row: Row) => string;
+  /** Says whether a row needs attention: such rows come first on a phone. */
+  readonly isUrgent?: (row: Row) => boolean;
+  readonly empty: HintedKey | { readonly title: string; readonly hint: ReactNode };
+  readonly tools?: ReactNode;
+  readonly selection?: Selection;
+  /**
+   * Set this if the table's rows are filtered, sorted and paged by the box instead of the browser. `all`
+   * fetches every row, `more` fetches the next page, and `total` is the number of matching rows.
+   */
+  readonly partial?: {
+    readonly all: () => Promise<readonly Row[]>;
+    readonly more?: (() => void) | undefined;
+    readonly total?: number | undefined;
+  };
+  /** Total number of rows, if the box returned only some. The user finds the rest by searching. */
+  readonly total?: number | undefined;
+}
+
+/** Number of rows rendered at first, and added by each "more" click. */
+const pageSize = 200;
+
+/** Table with its toolbar. It filters and sorts the rows itself unless `partial` is set. */
+export function DataTable<Row>(props: TableProps<Row>) {
+  const pageTitle = use(PageTitleContext);
+  const { name = pageTitle, rows, error, keyOf, isUrgent, empty, selection, partial } = props;
+  const columns = useResponsiveColumns(props.columns);
+  const { say, language } = useWords();
+  const view = useTableView();
+  const [limit, setLimit] = useState(pageSize);
+  const shownColumns = useMemo(
+    () => listVisibleColumns(columns, rows, view.hidden),
+    [columns, rows, view.hidden],
+  );
+  const found = useMemo(
+    () => (partial ? rows : filterAndSort(rows, columns, view, language)),
+    [partial, rows, columns, view, language],
+  );
+  const showMore = partial
+    ? partial.more
+    : found && found.length > limit
+      ? () => setLimit(limit + pageSize)
+      : undefined;
+  if (error && !rows) return <LoadError error={error} />;
+  return (
+    <Stack gap="sm">
+      <Toolbar {...props} name={name} columns={columns} view={view} found={found ?? []} />
+      {selection?.actions && <SelectionBar selection={selection} keys={rows?.map(keyOf) ?? []} />}
+      {found === undefined && <Skeleton h={220} />}
+      {found?.length === 0 && (view.filter === "" ? <NoRows empty={empty} /> : <NoRows empty="table.none" />)}
+      {found !== undefined && found.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+        <section className={classes.frame} aria-label={name} tabIndex={0}>
+          <Table
+            className={classes.table}
+            highlightOnHover
+            verticalSpacing={2}
+            horizontalSpacing="clamp(6px, 0.7vw, 12px)"
+          >
+            <HeaderRow columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
+            <Table.Tbody>
+              {(partial ? found : found.slice(0, limit)).map((row) => (
+                <TableRow
+                  key={keyOf(row)}
+                  row={row}
+                  selection={selection}
+                  of={keyOf(row)}
+                  columns={shownColumns}
+                  isUrgent={isUrgent?.(row) ?? false}
+                />
+              ))}
+            </Table.Tbody>
+          </Table>
+        </section>
+      )}
+      <RowCount
+        shown={partial ? found?.length : Math.min(found?.length ?? 0, limit)}
+        found={partial ? partial.total : found?.length}
+      />
+      {!partial && rows !== undefined && (props.total ?? 0) > rows.length && (
+        <Text role="status">{say("table.capped", { n: rows.length, total: props.total ?? 0 })}</Text>
+      )}
+      {showMore && (
+        <Button variant="default" onClick={showMore} style={{ alignSelf: "center" }}>
+          {say("page.more")}
+        </Button>
+      )}
+    </Stack>
+  );
+}
+
+function NoRows({ empty }: Pick<TableProps<unknown>, "empty">) {
+  const { labelled } = useWords();
+  if (typeof empty !== "string") return <EmptyState title={empty.title}>{empty.hint}</EmptyState>;
+  const { label, description } = labelled(empty);
+  return <EmptyState title={label}>{description}</EmptyState>;
+}
+
+/** Screens too wide for the phone's card layout but too narrow for all columns. */
+const smallScreen = "(min-width: 701px) and (max-width: 900px)";
+
+/**
+ * Completes the columns, and adapts them to the screen size. On a small screen, each column marked `spare` gets the
+ * `seldom` flag, which hides it by default.
+ */
+function useResponsiveColumns<Row>(columns: TableProps<Row>["columns"]): readonly FullColumn<Row>[] {
+  const words = useWords();
+  const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
+  return useMemo(
+    () =>
+      (typeof columns === "function" ? columns(words) : columns)
+        .filter(({ ifCharging }) => words.charges || !ifCharging)
+        .map((column) => completeColumn(words, column))
+        .map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)),
+    [columns, words, isSmall],
+  );
+}
+
+const hiddenKeysOf = <Row,>(
+  columns: readonly FullColumn<Row>[],
+  hidden: TableView["hidden"],
+): readonly string[] => hidden ?? columns.flatMap(({ key, seldom }) => (seldom ? [key] : []));
+
+/** Returns the columns that are not hidden and have a value in at least one row. */
+function listVisibleColumns<Row>(
+  columns: readonly FullColumn<Row>[],
+  rows: readonly Row[] | undefined,
+  hidden: TableView["hidden"],
+): FullColumn<Row>[] {
+  const hiddenKeys = hiddenKeysOf(columns, hidden);
+  const hasContent = ({ act, text }: FullColumn<Row>, index: number): boolean =>
+    index === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
+  return columns.filter((column, index) => !hiddenKeys.includes(column.key) && hasContent(column, index));
+}
+
+/** Shows "n of total" if not all rows are on the page. */
+function RowCount({
+  shown,
+  found,
+}: {
+  readonly shown: number | undefined;
+  readonly found: number | undefined;
+}) {
+  const { say } = useWords();
+  if (shown === undefined || found === undefined || found <= shown) return null;
+  return (
+    <Hint ta="center" className="figures" role="status">
+      {say("table.shown", { n: shown, total: found })}
+    </Hint>
+  );
+}
+
+function filterAndSort<Row>(
+  rows: readonly Row[] | undefined,
+  columns: readonly FullColumn<Row>[],
+  { filter, sort }: TableView,
+  language: Parameters<typeof collatorOf>[0],
+): readonly Row[] | undefined {
+  const words = foldForSearch(filter)
+    .split(" ")
+    .filter((word) => word !== "");
+  const matching = rows?.filter((row) => {
+    if (words.length === 0) return true;
+    const line = foldForSearch(columns.map(({ text }) => text(row)).join(" "));
+    return words.every((word) => line.includes(word));
+  });
+  const sortColumn = columns.find(({ key }) => key === sort?.key);
+  if (!sortColumn || !sort || !matching) return matching;
+  const value = sortColumn.sort ?? sortColumn.text;
+  const { compare } = collatorOf(language);
+  const direction = sort.down ? -1 : 1;
+  return matching.toSorted((a, b) => {
+    const x = value(a);
+    const y = value(b);
+    return (
+      direction * (typeof x === "number" && typeof y === "number" ? x - y : compare(String(x), String(y)))
+    );
+  });
+}
+
+function Toolbar<Row>({
+  name,
+  columns,
+  rows,
+  found,
+  tools,
+  partial,
+  view,
+}: Omit<TableProps<Row>, "columns"> & {
+  readonly columns: readonly FullColumn<Row>[];
+  readonly view: TableView;
+  readonly found: readonly Row[];
+}) {
+  const { say, language } = useWords();
+  const exportCsv = async (): Promise<void> => {
+    const all = partial ? await partial.all() : found;
+    const exportedColumns = columns
+      .filter(({ act, key }) => !act && !view.hidden?.includes(key))
+      .toSorted((a, b) => Number(a.appended ?? false) - Number(b.appended ?? false));
+    const lines = all.map((row) => exportedColumns.map(({ cell, text }) => (cell ?? text)(row)));
+    downloadCsv(`${name}.csv`, toCsv(language, [exportedColumns.map(({ head }) => head), ...lines]));
+  };
+  // An empty list has nothing to filter or export.
+  if (rows?.length === 0 && view.filter === "" && !partial)
+    return tools && <Group className={classes.acts}>{tools}</Group>;
+  return (
+    <Group gap="xs" className={classes.tools}>
+      <TextField
+        className={classes.filter}
+        leftSection={<IconSearch size={16} aria-hidden />}
+        aria-label={say("table.filter")}
+        placeholder={say("table.filter")}
+        value={view.filter}
+        change={view.setFilter}
+        type="search"
+      />
+      <ColumnMenu columns={columns} view={view} />
+      <Tooltip label={say("table.csv")}>
+        <ActionIcon
+          variant="default"
+          size={32}
+          aria-label={say("table.csv")}
+          disabled={!rows?.length}
+          onClick={() => void exportCsv()}
+        >
+          <IconDownload size={16} aria-hidden />
+        </ActionIcon>
+      </Tooltip>
+      {tools && <Group className={classes.acts}>{tools}</Group>}
+    </Group>
+  );
+}
+
+function ColumnMenu<Row>({
+  columns,
+  view,
+}: {
+  readonly columns: readonly FullColumn<Row>[];
+  readonly view: TableView;
+}) {
+  const { say } = useWords();
+  const [first] = columns;
+  const hiddenKeys = hiddenKeysOf(columns, view.hidden);
+  return (
+    <Menu closeOnItemClick={false} position="bottom-end">
+      <Menu.Target>
+        <Tooltip label={say("table.columns")}>
+          <ActionIcon variant="default" size={32} aria-label={say("table.columns")}>
+            <IconColumns3 size={16} aria-hidden />
+          </ActionIcon>
+        </Tooltip>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {columns
+          .filter(({ key }) => key !== first?.key)
+          .map(({ key, head }) => {
+            const hidden = hiddenKeys.includes(key);
+            return (
+              <Menu.Item
+                key={key}
+                role="menuitemcheckbox"
+                aria-checked={!hidden}
+                leftSection={<Checkbox.Indicator checked={!hidden} size="xs" />}
+                onClick={() =>
+                  view.hide(hidden ? hiddenKeys.filter((other) => other !== key) : [...hiddenKeys, key])
+                }
+              >
+                {head}
+              </Menu.Item>
+            );
+          })}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
+
+interface HeaderRowProps<Row> {
+  readonly columns: readonly FullColumn<Row>[];
+  readonly view: TableView;
+  readonly keys: readonly string[];
+  readonly selection: Selection | undefined;
+}
+
+function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>) {
+  const { say } = useWords();
+  const areAllSelected = selection !== undefined && keys.every((key) => selection.selected.has(key));
+  return (
+    <Table.Thead>
+      <Table.Tr>
+        {selection && (
+          <Table.Th w={40}>
+            <Checkbox
+              size="xs"
+              radius={4}
+              aria-label={say("table.all")}
+              checked={areAllSelected}
+              indeterminate={!areAllSelected && selection.selected.size > 0}
+              onChange={() =>
+                selection.selectAll && !areAllSelected
+                  ? selection.selectAll()
+                  : selection.select(new Set(areAllSelected ? [] : keys))
+              }
+            />
+          </Table.Th>
+        )}
+        {columns.map(({ key, head, figures, act, unsorted }) => {
+          if (act)
+            return (
+              <Table.Th key={key} w={40}>
+                <VisuallyHidden>{head}</VisuallyHidden>
+              </Table.Th>
+            );
+          if (unsorted)
+            return (
+              <Table.Th key={key} ta={figures ? "right" : "left"} data-figures={figures}>
+                {head}
+              </Table.Th>
+            );
+          const sorted = view.sort?.key === key ? (view.sort.down ? "descending" : "ascending") : undefined;
+          return (
+            <Table.Th key={key} ta={figures ? "right" : "left"} aria-sort={sorted} data-figures={figures}>
+              <UnstyledButton className={classes.head} onClick={() => view.sortBy(key)}>
+                {head}
+                {sorted === "ascending" && <IconArrowUp size={14} aria-hidden />}
+                {sorted === "descending" && <IconArrowDown size={14} aria-hidden />}
+              </UnstyledButton>
+            </Table.Th>
+          );
+        })}
+      </Table.Tr>
+    </Table.Thead>
+  );
+}
+
+interface TableRowProps<Row> {
+  readonly row: Row;
+  readonly of: string;
+  readonly columns: readonly FullColumn<Row>[];
+  readonly selection: Selection | undefined;
+  readonly isUrgent: boolean;
+}
+
+function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<Row>) {
+  const selected = selection?.selected.has(of) ?? false;
+  const toggle = (): void => {
+    const nextSelection = new Set(selection?.selected);
+    if (!nextSelection.delete(of)) nextSelection.add(of);
+    selection?.select(nextSelection);
+  };
+  const changed = useChangeHighlight(row, columns);
+  // Use plain elements, because fifty rows of Mantine components take as long to render as the rest of the
+  // page.
+  return (
+    <tr
+      className={classes.row}
+      data-selected={selected || undefined}
+      data-changed={changed}
+      data-urgent={isUrgent || undefined}
+    >
+      {selection && (
+        <td className={classes.check}>
+          <label className={classes.corner}>
+            <input
+              type="checkbox"
+              className={classes.box}
+              aria-label={selection.label(of)}
+              checked={selected}
+              onChange={toggle}
+            />
+          </label>
+        </td>
+      )}
+      {columns.map(({ key, head, text, show, figures, strong, act }, index) => (
+        <td
+          key={key}
+          data-head={act ? undefined : head}
+          className={[
+            figures ? classes.figures : "",
+            strong ? classes.strong : "",
+            act ? classes.act : "",
+            index === 0 ? classes.first : "",
+          ].join(" ")}
+        >
+          {show ? show(row) : <CellText>{text(row)}</CellText>}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+/**
+ * Returns a value that alternates whenever a table row's text changes, which restarts the row's CSS
+ * highlight. A change of language or of columns does not trigger the highlight.
+ */
+function useChangeHighlight<Row>(
+  row: Row,
+  columns: readonly FullColumn<Row>[],
+): "once" | "again" | undefined {
+  const [previous, setPrevious] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
+  if (previous.row === row) return previous.turn;
+  const hasChanged = columns.some(({ text }) => text(row) !== text(previous.row));
+  const turn = hasChanged ? (previous.turn === "once" ? "again" : "once") : previous.turn;
+  setPrevious({ row, ...(turn ? { turn } : {}) });
+  return turn;
+}
+
+/** Link from a table row to the page of the item that the row shows. */
+export function RowLink({
+  to,
+  quiet,
+  children,
+}: {
+  readonly to: string;
+  readonly quiet?: boolean | undefined;
+  readonly children: string;
+}) {
+  return (
+    <Link href={to} className={classes.link} dir="auto" data-line-clamp data-quiet={quiet || undefined}>
+      {children}
+    </Link>
+  );
+}
+
+/** Text of a cell, clamped to two lines. An empty text renders nothing rather than a blank line. */
+function CellText({ children }: { readonly children: string }) {
+  return children === "" ? null : (
+    <p className={classes.said} dir="auto">
+      {children}
+    </p>
+  );
+}
