@@ -1,4 +1,5 @@
-// Work that a running box does in several turns, because the settings of a hundred terminals take long to read.
+// Work that a running box does in several turns of the event loop, because the settings of a hundred terminals
+// take long to read.
 
 /** Yields wherever other work may have a turn, and returns its result. */
 export type Steps<Result> = Generator<void, Result>;

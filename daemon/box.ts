@@ -108,7 +108,7 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
   const lock = lockDataDirectory(data);
   try {
     const restored = await runPendingRestore(data, before?.restore);
-    // Before the settings are read, or the box would bring the secrets into its new state.
+    // Before the settings are read, or the box would carry the secrets into its new state.
     if ((await readRole(data))?.step === "leave") await forgetSiteSecrets(data);
     // A start takes settings from the state, so even the first one may have something to undo.
     const lastGood = before ? before.settings : (await readOwnSettings(data)).text;

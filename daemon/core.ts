@@ -74,7 +74,10 @@ export interface Core {
    * clients. The HTTP server calls it before every handler.
    */
   readonly catchUp: CatchUp;
-  /** Resolves once the people are indexed after a start. A query that comes earlier finishes that in one turn. */
+  /**
+   * Resolves once the people are indexed after a start. A query that comes earlier finishes that without
+   * yielding.
+   */
   readonly indexed: Promise<void>;
   /** Tells whether this box is cut off from its cluster. */
   readonly cutOff: CutOff;
@@ -98,7 +101,7 @@ export interface Core {
   /** Notices reverse proxies that the settings do not name, or that do not name their clients. */
   readonly proxyWatch: ProxyWatch;
   readonly log: Log;
-  /** Records a sign-in, a failed attempt, a lock or a refusal of right in the log and in syslog. */
+  /** Records a sign-in, a failed attempt, a lock or an access denial in the log and in syslog. */
   readonly recordSecurityEvent: RecordSecurityEvent;
   /** The client for all requests to web servers. */
   readonly http: HttpClient;

@@ -165,7 +165,7 @@ export class SupervisedDevice {
   }
 
   /**
-   * Sets the device's condition; no fault means ready. Listeners are told only about changes, not about every
+   * Sets the device's condition; no fault means ready. Listeners are notified only of changes, not about every
    * retry. The faults "gone" and "absent" count as the same condition.
    */
   #setCondition(fault?: DeviceFault): void {

@@ -73,7 +73,7 @@ export interface InsertedCard {
   /** The card's Answer To Reset, in hexadecimal; empty if the card does not respond. */
   readonly atr: string;
   /**
-   * A number that differs for each card put on this slot, so that a new card can be told from the previous
+   * A number that differs for each card put on this slot, so that a new card can be distinguished from the previous
    * one.
    */
   readonly insertion: number;

@@ -17,7 +17,7 @@ export const supportedVersions = `${oldestVersion} or later, below ${firstUntest
 /** The first Debian release whose etcd is new enough. Its binary also runs on the previous release. */
 const debianSuite = "trixie";
 const keyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
-/** Enough to download 21 MB over a slow line. */
+/** Enough to download 21 MB over a slow connection. */
 const fetchTimeoutMs = 10 * 60_000;
 
 /** Path of the binary, relative to the folder that the package is unpacked in. */

@@ -74,7 +74,7 @@ export interface MembershipOptions extends EtcdClientOptions {
  * election or a join.
  */
 const healthyMs = 30_000;
-/** A learner reads the whole store first, which may be two gigabytes over a slow line. */
+/** A learner reads the whole store first, which may be two gigabytes over a slow connection. */
 const caughtUpMs = 180_000;
 const pauseMs = 250;
 

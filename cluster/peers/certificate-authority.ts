@@ -34,7 +34,7 @@ export interface Lifetimes {
 
 const dayMs = 24 * 60 * 60_000;
 /**
- * The authority outlives any box. A node's certificate lasts long enough that a box which was switched off
+ * The authority outlives any box. A node's certificate is valid long enough that a box which was switched off
  * for a school's summer holidays, just before its renewal was due, still has a valid one.
  */
 const defaultLifetimes: Lifetimes = { certificateMs: 365 * dayMs, authorityMs: 30 * 365 * dayMs };
@@ -294,7 +294,7 @@ export const isCaDueForRenewal = (certificate: string, tools: SigningTools, turn
 
 /**
  * Chooses between the authority's certificate that a box has and one that it is offered. The offered one
- * wins only if it has the same key and lasts longer.
+ * wins only if it has the same key and expires later.
  */
 export function chooseNewerCa(own: string, offered: string | undefined): string {
   try {

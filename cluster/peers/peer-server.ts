@@ -187,7 +187,7 @@ class HttpsPeers implements Peers {
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     this.#server.closeAllConnections();
     for (const sockets of this.#sockets.values()) for (const socket of sockets) socket.destroy();
-    // A handshake that is under way would otherwise end later, and bring a request to a box that has stopped.
+    // A handshake that is under way would otherwise end later, and deliver a request to a box that has stopped.
     for (const socket of this.#connections) socket.destroy();
     await closed;
   }

@@ -1,4 +1,4 @@
-// Records refusals of right as security events: those that a request is answered with, and those of commands,
+// Records access denials as security events: those that a request is answered with, and those of commands,
 // which may be one item of a bulk action or something that the box does later for somebody.
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Actor } from "#domain/access/actor.ts";

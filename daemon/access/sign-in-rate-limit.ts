@@ -1,4 +1,4 @@
-// Limits tries of a secret, recording each wrong one before it is answered. Tries in progress count as wrong,
+// Limits attempts at a secret, recording each failure before it is answered. Attempts in progress count as failed,
 // so parallel guesses gain nothing over sequential ones.
 import type { Accounting } from "#accounting.ts";
 import {
@@ -28,13 +28,13 @@ export interface AttemptParts {
   readonly recordSecurityEvent: RecordSecurityEvent;
 }
 
-/** Describes a try for the log. `kind` is the event of a wrong one, `wrong-try` unless given. */
+/** Describes an attempt for the log. `kind` is the event of a failed one, `wrong-try` unless given. */
 export type TryDescription = Omit<SecurityEvent, "kind"> & Partial<Pick<SecurityEvent, "kind">>;
 
 /** The most attempts that may wait for others to finish. More than this is an attack. */
 const maxWaitingAttempts = 256;
 
-/** Returns a keyed hash that tells tries apart. It is too short to serve as anything else. */
+/** Returns a keyed hash that tells attempts apart. It is too short to serve as anything else. */
 export const markOf = (secrets: Pick<Secrets, "mac">, tried: string): string =>
   secrets.mac(`tried ${tried}`).slice(0, 6);
 
@@ -105,7 +105,7 @@ export class SignInAttempts {
     }
   }
 
-  /** Returns the refusal for a try that finds one of the counts locked, and logs that try. */
+  /** Returns the refusal for an attempt that finds one of the counts locked, and logs that attempt. */
   refuseIfLocked(counts: readonly TryCount[], description: TryDescription): Refusal | undefined {
     for (const count of counts) {
       const until = this.#lockedUntil(count, 0);
@@ -152,7 +152,7 @@ export class SignInAttempts {
     for (const wake of this.#waiting.splice(0)) wake();
   }
 
-  /** `more` is a number of tries to treat as if they had just failed. */
+  /** `more` is a number of attempts to treat as if they had just failed. */
   #lockedUntil(count: TryCount, more: number): number | undefined {
     const { accounting, clock } = this.#parts;
     const now = clock.now();

@@ -1,4 +1,4 @@
-// Checks a proof that is written on no box: the administrator's recovery code, or a backup's passphrase.
+// Checks a secret that no box stores: the administrator's recovery code, or a backup's passphrase.
 import type { Accounting } from "#accounting.ts";
 import { normalizeCode } from "#domain/access/recovery-code.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";

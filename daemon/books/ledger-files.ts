@@ -1,4 +1,4 @@
-// Opens the ledger in a box's data directory, and puts a mended copy in the place of a damaged one.
+// Opens the ledger in a box's data directory, and puts a repaired copy in the place of a damaged one.
 import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -78,7 +78,7 @@ function shareConcurrentCalls<Args extends readonly unknown[], Answer>(
   };
 }
 
-/** How far a damaged ledger is mended from the other boxes. `impossible`: none has a sound copy. */
+/** How far a damaged ledger is repaired from the other boxes. `impossible`: none has a sound copy. */
 export type RepairStage = "awaited" | "impossible" | "done";
 
 /** The ledger file, and the parts that write, verify and search it. */

@@ -41,7 +41,7 @@ export interface KeeperOptions {
   readonly log: Log;
 }
 
-/** Rows per SQLite transaction, which takes one turn of the main thread and one disk flush. */
+/** Rows per SQLite transaction, which takes one turn of the event loop and one disk flush. */
 const rowsPerTransaction = 50;
 /**
  * Minimum time for which new ledger rows are collected before they are written to the ledger file, which

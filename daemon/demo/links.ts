@@ -13,7 +13,7 @@ export const hasNetwork = (): boolean =>
 
 /**
  * Pairs a kiosk screen with the terminal and returns its URL. Also jams one printer and switches another off
- * through the simulation controls, where the viewer can mend both.
+ * through the simulation controls, where the viewer can fix both.
  */
 export async function openScreen(box: DemoBox): Promise<string> {
   const { address, token } = await box.call<{ address: string; token: string }>(

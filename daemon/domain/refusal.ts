@@ -24,7 +24,7 @@ export type RefusalCode =
   | "box-cut-off" // this needs the other boxes, which are unreachable
   | "box-quarantined" // the box's data does not match what its cluster has recorded
   | "box-shut-out" // the cluster does not let this box back in, so it takes no money
-  | "ledger-damaged" // the box takes no money until its ledger is mended
+  | "ledger-damaged" // the box takes no money until its ledger is repaired
   | "ledger-no-room" // the box's disk is full, and nothing was booked
   | "not-in-suspense" // the row never was on the suspense account, or has been cleared
   | "payment-not-held" // the payment has been booked or dismissed already
@@ -43,7 +43,7 @@ export type RefusalCode =
   | "budget-in-use" // budget `name` still holds or owes money, or pays for `group`
   | "credit-at-copier" // the money is there, but sessions at copiers have reserved `total` of it
   | "budget-reached" // budget `name`, or a `share` of it, has only `left`; with `allowsCredit` the user may pay instead
-  | "card-needs-secret" // the reader is over its limit of wrong tries, so every card needs a PIN or password
+  | "card-needs-secret" // the reader is over its limit of failed attempts, so every card needs a PIN or password
   | "slip-ended" // a slip's link was used, or the slip has ended
   | "first-password" // a slip's password is right, but opens only the choice of a password in a browser
   | "password-of-slip" // a new password is the one on the slip

@@ -29,7 +29,7 @@ export function keepPagesEncrypted(
   app.addHook("onRequest", async (request, reply) => {
     const origin = findRequiredOrigin(core, web, request);
     if (origin === undefined || mayStayPlain(web, request)) return;
-    // A redirect would hide from a caller that it has just sent its password in clear.
+    // A redirect would hide from a caller that it has just sent its password unencrypted.
     if (routePathOf(request).startsWith("/api/"))
       return sendProblem(reply, accessProblem(languageFor(request), "tls-required"));
     // Browsers would remember a permanent redirect beyond the certificate's end.

@@ -53,8 +53,8 @@ export function addLive(
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
   /**
-   * The WebSocket connections that were told of a change before it was written to the ledger, each with that
-   * change's revision. Account statements are read from the ledger, so these connections are told again once
+   * The WebSocket connections that were notified of a change before it was written to the ledger, each with that
+   * change's revision. Account statements are read from the ledger, so these connections are notified again once
    * the ledger has caught up.
    */
   const awaitingLedger = new Map<Connection, number>();

@@ -10,7 +10,7 @@ import { sendProblem } from "./server.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
 /**
- * The paths that other servers call, from addresses that no site can list. Each has its own proof, or tells
+ * The paths that other servers call, from addresses that no site can list. Each authenticates its caller, or reveals
  * nothing. A payment must be heard wherever its provider is.
  */
 export const serverPaths =

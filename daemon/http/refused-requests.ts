@@ -54,19 +54,19 @@ export function watchRequest(core: Core, request: FastifyRequest): WatchedReques
   return watched;
 }
 
-/** Returns the reason to record for an answer, or undefined if it is no refusal of right. */
+/** Returns the reason to record for an answer, or undefined if it is not an access denial. */
 function findReason({ method }: FastifyRequest, { problem, isScoped, principal }: Notes): string | undefined {
   if (problem === undefined) return undefined;
   const { code, status } = problem;
   // What lies outside a caller's sites is answered as if it did not exist, so the two cannot be told apart.
   if (status === 404) return isScoped ? "not-found-in-scope" : undefined;
-  // A page whose session has ended goes on reading until it notices, which is no try to get in.
+  // A page whose session has ended goes on reading until it notices, which is not an attempt to break in.
   if (code === "not-authenticated")
     return method === "GET" && principal?.kind === "anonymous" ? undefined : code;
   return isRefusalOfRight(code) || (status === 403 && code in accessProblemStatus) ? code : undefined;
 }
 
-/** Makes a server record each refusal of right, before the answer is sent. */
+/** Makes a server record each access denial, before the answer is sent. */
 export function recordRefusedRequests(app: FastifyInstance, core: Core): void {
   app.addHook("onSend", async (request) => {
     const reason = findReason(request, notesByRequest.get(request) ?? {});

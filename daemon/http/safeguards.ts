@@ -25,11 +25,11 @@ export interface RouteRequest {
   readonly name: string;
   readonly route: Route;
   readonly endpoint: Endpoint;
-  /** Callers with a token or a key, and those on the socket, have no session and need no proof. */
+  /** Callers with a token or a key, and those on the socket, have no session and need no re-authentication. */
   readonly call: Call<Route> & { readonly session?: BrowserSession };
 }
 
-/** Returns the handler's answer, or the refusal that asks for a proof or an approval. */
+/** Returns the handler's answer, or the refusal that asks for re-authentication or an approval. */
 export async function handleWithSafeguards(
   core: Core,
   { proofs }: Pick<SessionChecks, "proofs">,

@@ -1,4 +1,4 @@
-// Limits the uploaded files that a box holds at once while it receives or reads them, or they wait their turn.
+// Limits the uploaded files that a box holds at once while it receives or reads them, or while they are queued.
 import type { IncomingMessage } from "node:http";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -8,7 +8,7 @@ import { maxUploadBytes } from "#runtime/sheets/sheet-limits.ts";
 const maxHeldBytes = 6 * maxUploadBytes;
 /** One caller gets half, so that their slow uploads shut nobody else out. */
 const maxCallerBytes = maxHeldBytes / 2;
-/** Even an empty file takes buffers and a place in the line of files to read. */
+/** Even an empty file takes buffers and a place in the queue of files to read. */
 const minBytes = 256 * 1024;
 
 /** An upload that is still arriving after this long may have to give way when the room is full. */

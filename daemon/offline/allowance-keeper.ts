@@ -255,7 +255,7 @@ export class AllowanceKeeper {
     for (const { value } of copy.scan(keys.allowance(box, "" as AccountId))) {
       const record = JSON.parse(value) as Allowance;
       const { account } = record;
-      // A recall that reached the replica before a restart brings no further change to notice.
+      // A recall that reached the replica before a restart causes no further change to notice.
       if (record.recalled && outstandingAllowance(record) > 0) this.#recalled.add(account);
       const since = this.#lastUsedAt.get(account) ?? this.#startedAt;
       const isIdle = clock.monotonic() - since >= (isBudgetAccount(account) ? budgetUseWindowMs : idleMs);

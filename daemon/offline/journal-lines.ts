@@ -4,7 +4,7 @@
 import { createHash } from "node:crypto";
 
 /**
- * Encrypts and decrypts (`open`) an entry's text for the disk. The entry's hash covers the plain
+ * Encrypts and decrypts an entry's text for the disk. The entry's hash covers the plain
  * text.
  */
 export interface EntryTexts {

@@ -50,7 +50,7 @@ export interface Printing {
   readonly pools: Pools;
   readonly windows: SmallWindows;
   readonly monitor: PrinterMonitor;
-  /** Checks which addresses printers may have. It is told this box's own ports once the box is listening. */
+  /** Checks which addresses printers may have. It gets this box's own ports once the box is listening. */
   readonly guard: Guard;
   readonly delivery: Delivery;
   readonly pages: PageCounts;

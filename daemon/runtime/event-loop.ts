@@ -18,16 +18,16 @@ export async function yieldToEventLoop(): Promise<void> {
   await longWorkPause.wait();
 }
 
-/** How long a computation goes on before others get a turn. */
+/** How long a computation goes on before it yields to the event loop. */
 const turnMs = 1;
-/** How many bytes a reader works through before others get a turn. */
+/** How many bytes a reader works through before it yields to the event loop. */
 const turnBytes = 64 * 1024;
 /** What an item costs apart from its length, expressed in bytes. */
 const itemBytes = 64;
 
 /**
- * Hands out the items one by one, and yields to the event loop whenever their sizes add up to one turn, or
- * the reader has spent a turn's time on them.
+ * Hands out the items one by one, and yields to the event loop whenever their sizes reach the limit of one time
+ * slice, or the reader has spent a whole time slice on them.
  */
 export async function* inTurns<Item>(
   items: Iterable<Item>,
@@ -60,7 +60,7 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
 }
 
 /**
- * Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts.
+ * Does long work, and yields to the event loop after each time slice. Throws once `signal` aborts.
  */
 export const finishInTurns = <Result>(work: LongWork<Result>, signal?: AbortSignal): Promise<Result> =>
   runInTurns(work, async () => {
@@ -82,14 +82,14 @@ async function runInTurns<Result>(work: LongWork<Result>, giveTurn: () => Promis
   }
 }
 
-/** Converts the items one by one, and yields to the event loop whenever that has taken one turn. */
+/** Converts the items one by one, and yields to the event loop after each time slice. */
 export const mapInTurns = <Item, Result>(
   items: Iterable<Item>,
   convert: (item: Item) => Result,
   signal?: AbortSignal,
 ): Promise<Result[]> => finishInTurns(mapInSteps(items, convert), signal);
 
-/** Like `Array.flatMap`, in turns. */
+/** Like `Array.flatMap`, but yields to the event loop. */
 export async function flatMapInTurns<Item, Result>(
   items: Iterable<Item>,
   convert: (item: Item) => Result | readonly Result[],
@@ -97,7 +97,7 @@ export async function flatMapInTurns<Item, Result>(
   return (await mapInTurns(items, convert)).flat() as Result[];
 }
 
-/** Like `Array.filter`, in turns. */
+/** Like `Array.filter`, but yields to the event loop. */
 export async function filterInTurns<Item>(
   items: Iterable<Item>,
   fits: (item: Item) => boolean,

@@ -69,7 +69,7 @@ export function watchLoop(
   let isStopped = false;
   return {
     delays() {
-      // A request that waited through a stall may be answered in the same turn.
+      // A request that waited through a stall may be answered in the same turn of the event loop.
       if (!isStopped) record();
       return { longestMs: Math.round(longestMs), long, totalMs: Math.round(totalMs) };
     },

@@ -64,7 +64,7 @@ const mayOvertake = (turn: Turn, running: Turn): boolean =>
   !turn.isLong &&
   (running.stop ? running.isLong === true && !running.isLastAttempt : turn.urgency === "printer");
 
-/** Sorts work by what is stopped first: the least urgent, then first tries, then short work, then the largest. */
+/** Sorts work by what is stopped first: the least urgent, then first attempts, then short work, then the largest. */
 const compareVictims = (a: Turn, b: Turn): number =>
   rankOf(b) - rankOf(a) ||
   Number(a.isLastAttempt) - Number(b.isLastAttempt) ||
@@ -92,8 +92,8 @@ export class MemoryQueue {
   }
 
   /**
-   * Runs `work` in its turn. Work that runs out of memory, or throws the Fault out-of-memory, is tried once more with
-   * no large work beside it. After that this throws that Fault.
+   * Runs `work` when the queue admits it. Work that runs out of memory, or throws the Fault out-of-memory, is
+   * tried once more with no large work beside it. After that this throws that Fault.
    */
   async run<T>(need: Need, work: RepeatableWork<T>): Promise<T> {
     for (let isLastAttempt = false; ; ) {
@@ -117,7 +117,10 @@ export class MemoryQueue {
     }
   }
 
-  /** Waits for the turn of a thread of the daemon, which is never stopped. The returned function ends the turn. */
+  /**
+   * Waits until the queue admits a thread of the daemon, which is never stopped. The returned function frees
+   * its place.
+   */
   async takeForThread(): Promise<() => void> {
     const turn: Turn = { bytes: threadBytes, urgency: "screen" };
     await this.#wait(turn);

@@ -19,7 +19,7 @@ const heldGrowingPercent = 20;
 
 const shrinkEveryMs = 8_000;
 const maxIdleBufferBytes = 16 * mebibyte;
-/** A box that used less of a processor since the last look is quiet. */
+/** A box that used less of a processor since the last check is quiet. */
 const quietShare = 0.05;
 
 type Collector = (options: { readonly type: "major" | "minor"; readonly execution: "sync" }) => void;

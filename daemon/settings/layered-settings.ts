@@ -373,7 +373,7 @@ export class BoxSettings {
   async #load(own: OwnSettings, running: Config | undefined): Promise<LoadedOwn | readonly SettingProblem[]> {
     await yieldToEventLoop();
     const text = formatOwnSettings(own);
-    // With a hundred terminals, writing the settings takes a whole turn.
+    // With a hundred terminals, writing the settings takes a whole time slice.
     await yieldToEventLoop();
     const loaded = await finishInTurns(
       loadLayersInSteps(listSettingsFiles(this.#sources, text, this.#configFile)),

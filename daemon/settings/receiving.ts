@@ -42,7 +42,7 @@ interface Received {
   /** The settings that were not taken. */
   readonly refused: readonly string[];
   readonly reasons: readonly string[];
-  /** A secret is missing, which a later try may get. */
+  /** A secret is missing, which a later attempt may get. */
   readonly isIncomplete: boolean;
 }
 

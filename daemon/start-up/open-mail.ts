@@ -28,7 +28,7 @@ export function openMail(parts: MailParts): Pick<StartupCore, "mailer" | "mailbo
     readLetterhead: () => parts.accounting.query({ name: "letterhead" }),
   });
   parts.shutdown.add("mail", () => mailer.close());
-  // Corrected settings should not wait hours for a mail's next try.
+  // Corrected settings should not wait hours for a mail's next attempt.
   parts.settings.follow(async (changed) => {
     if (changed.some((name) => name.startsWith("mail.") && name !== "mail.anomalies"))
       void mailer

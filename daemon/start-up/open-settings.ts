@@ -62,7 +62,10 @@ async function fetchSecrets({ peers, voters, place }: ClusterAccess, log: Log): 
   return {};
 }
 
-/** Follows the state from now on, and restarts the box for a setting when its turn comes and nothing prints. */
+/**
+ * Follows the state from now on, and restarts the box for a setting when no other box has to go first and
+ * nothing prints.
+ */
 export async function followSharedSettings(
   core: StartupCore,
   engine: Engine,
@@ -99,7 +102,7 @@ export async function followSharedSettings(
     const decides = decidesHere(engine, box);
     if (isBehind || decides !== before.decided) await synchronize();
     const hasTurn = !isBehind && hasRestartTurn(shared.state, box, isSilent);
-    // The turn must last from one check to the next, since another box's report may be on its way.
+    // This box must be next in two checks in a row, since another box's report may be on its way.
     if (hasTurn && before.hadTurn && !isPrinting(engine, box)) {
       log.info("this box restarts for changed settings", { settings: settings.waiting });
       restart();

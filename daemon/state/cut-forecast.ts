@@ -155,7 +155,10 @@ class SiteTrials {
     this.#lentInAll = lentInAll;
   }
 
-  /** Tries everybody as if nothing were lent. The settings' overdraft goes to the first, while it lasts. */
+  /**
+   * Simulates everybody as if this box held no allowance. The settings' overdraft goes to the first people
+   * until it is used up.
+   */
   *tryEverybody(): LongWork<readonly Prospect[]> {
     const state = this.#state;
     const { sites, overdraftEach, overdraftAll } = this.#terms;

@@ -1,4 +1,4 @@
-// What the followers of the replicated state are told of its changes.
+// The facts that listeners receive when the replicated state changes.
 import type { UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 

@@ -220,7 +220,7 @@ export const copyRunsFrom = 5;
 /** A stopped print of an order is charged at once. Older boxes would charge it again. */
 export const orderPartsFrom = 4;
 
-/** People are told of a card that was added in their name. An older box has no sentence for it. */
+/** People are notified of a card that was added in their name. An older box has no sentence for it. */
 export const cardNewsFrom = 4;
 
 /** A new card can end its owner's other cards in the same command. An older voter would leave them valid. */
@@ -241,7 +241,7 @@ export const documentLimitsFrom = 5;
 /** A scan can end as mailed without an answer. An older box has no sentence for it. */
 export const unconfirmedScanMailsFrom = 4;
 
-/** Every box that counts a copier can be told of a scan at another box's terminal. */
+/** Every box that counts a copier can be notified of a scan at another box's terminal. */
 export const scanNoticesFrom = 3;
 
 /**
@@ -270,7 +270,7 @@ export const cloudSourcesFrom = 3;
 
 /**
  * Boxes have a SAML key, sessions keep what a sign-out at their provider needs, and sign-in services can read
- * metadata from an address, refuse other domains, and bring groups.
+ * metadata from an address, refuse other domains, and supply groups.
  */
 export const federationsFrom = 3;
 
@@ -354,7 +354,7 @@ export const meterMailsFrom = 3;
 export const takingsMailsFrom = 4;
 
 /**
- * A box's record says that it was declared dead and when it returned, and a token brings back a box that was
+ * A box's record says that it was declared dead and when it returned, and a token readmits a box that was
  * removed.
  */
 export const boxReturnsFrom = 3;

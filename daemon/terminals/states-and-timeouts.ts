@@ -97,7 +97,7 @@ export type State =
       readonly touchedAt: number;
       readonly problem?: Problem;
     }
-  /** At a reader over its limit of wrong tries, any card is followed by this, whether it is known or not. */
+  /** At a reader over its limit of failed attempts, any card is followed by this, whether it is known or not. */
   | {
       readonly name: "card-secret";
       readonly card: string;

@@ -74,7 +74,7 @@ const describeBridge = (language: Language, span: ChosenSpan, period: Period): s
     length: daysBetween(period.from, period.to) + 1,
   });
 
-/** Names the periods of unusual length that a change would bring where quotas or budgets already count. */
+/** Names the periods of unusual length that a change would create where quotas or budgets already count. */
 export function describeBridges(
   language: Language,
   saved: Calendar,

@@ -16,7 +16,7 @@ const sources = [
 ];
 /**
  * Debian 13's firmware for the Raspberry Pi does not start from a GPT disk with an EEPROM of 2025 or later. That
- * of Debian 14 keeps changing, and no update mends a boot partition, so one version is pinned.
+ * of Debian 14 keeps changing, and no update changes a boot partition, so one version is pinned.
  */
 const pinnedFirmware = {
   name: "raspi-firmware",

@@ -21,7 +21,7 @@ const buildImage = (): string =>
 endFailuresWithSentence();
 const [named] = parseArgs({ allowPositionals: true }).positionals;
 if (named !== undefined && !existsSync(named)) throw new Error(`there is no archive ${named}`);
-// Debian's runc would displace the one that Docker's own packages bring.
+// Debian's runc would displace the one that Docker's own packages install.
 const runtime = toolPath("runc") === undefined ? ["runc"] : [];
 requirePackages("the container's test", [
   "cups",

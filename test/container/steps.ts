@@ -146,7 +146,7 @@ async function sendDocuments({ box }: Site, names: readonly string[]): Promise<v
   console.log(`it prices ${names.join(", ")}`);
 }
 
-/** Checks that `print` brings out paper, and that the other box sees the charge. */
+/** Checks that `print` produces paper, and that the other box sees the charge. */
 async function expectCharge({ first, printer }: Site, print: () => Promise<unknown>): Promise<void> {
   const readBalance = async (): Promise<number> =>
     Number((await first.quoin("user", "show", "amelie"))["balance"]);

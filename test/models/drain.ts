@@ -1,6 +1,6 @@
 // Model of how the cluster books the journal that a box wrote while cut off. Messages are lost, delayed and
 // duplicated, the box crashes or its disk is copied, and the cluster is restored from a backup. Invariant:
-// every journal entry is booked once and in order, or else the box is quarantined and an operator is told.
+// every journal entry is booked once and in order, or else the box is quarantined and an operator is notified.
 import type { Model } from "./explore.ts";
 
 interface Entry {

@@ -23,7 +23,7 @@ interface Recipe {
   readonly causes: (box: string, site: Site) => readonly Cause[];
   readonly plant: (scene: Scene) => unknown;
   readonly heal?: (scene: Scene) => unknown;
-  /** For a fault that the box has to mend by itself. It is mailed even if that is quick. */
+  /** For a fault that the box has to repair by itself. It is mailed even if that is quick. */
   readonly isMended?: (scene: Scene) => boolean;
 }
 

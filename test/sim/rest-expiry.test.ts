@@ -1,4 +1,4 @@
-// Tests that the document which a job shares with its rest lasts exactly as long as the rest.
+// Tests that the document which a job shares with its rest is kept exactly as long as the rest.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";

@@ -141,7 +141,7 @@ test("after the first run, no page has a second form for a setting", () => {
   assert.deepEqual(execFileSync("grep", args, { cwd, encoding: "utf8" }).trim().split("\n").sort(), [
     "./cluster/precautions.tsx", // One button that accepts a proposal.
     "./cluster/record.tsx", // A box of a cluster is named where its site is chosen.
-    "./network/encryption-offer.tsx", // One button that mends a finding.
+    "./network/encryption-offer.tsx", // One button that fixes a finding.
     "./network/network-authority.tsx", // This setting's only form, which takes files.
     "./sign-in/recovery-code.tsx", // A question of the first run.
   ]);

@@ -6,7 +6,10 @@ import { DownloadLink } from "./buttons.tsx";
 import { downloadBlob, fetchFile } from "./download.ts";
 import { ProblemNotice } from "./layout/states.tsx";
 
-/** `linkTo` gives the properties of such a link. If the box asks for a proof first, the user is asked for it. */
+/**
+ * `linkTo` gives the properties of such a link. If the box asks for re-authentication first, the user is asked
+ * for it.
+ */
 export function useFileLinks() {
   const { mutate, error, isPending, variables } = useAction((url: string) => fetchFile(url), {
     onSuccess: ({ name, content }) => downloadBlob(name, content),

@@ -1,5 +1,5 @@
 // Hides the fields of an older ledger row that name an erased person but cannot be deleted, because the row's hash
-// covers them in clear. On disk they are empty, so that no query or search finds them. Their values stand
+// covers them in clear text. On disk they are empty, so that no query or search finds them. Their values stand
 // encrypted beside them, and only what checks or copies the chain puts them back.
 import type { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import {
@@ -24,7 +24,10 @@ export function hideFields(row: KeptRow, fields: readonly PersonalField[]): Kept
   return added.length === 0 ? row : { ...row, hidden: [...hidden, ...added].sort() };
 }
 
-/** Empties the hidden fields, and encrypts their values. Without the site's key these stay in clear, as titles do. */
+/**
+ * Empties the hidden fields, and encrypts their values. Without the site's key these stay unencrypted, as
+ * titles do.
+ */
 export function withholdHidden(row: KeptRow, cipher: TitleCipher): WithheldRow {
   if (!row.hidden) return row;
   const values = JSON.stringify(row.hidden.map((field) => [pathOf(field), readPath(row, pathOf(field))]));

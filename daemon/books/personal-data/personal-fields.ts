@@ -96,7 +96,7 @@ const hashValue = (salt: string, word: string): string => hash("sha256", JSON.st
 
 const readPersonalField = (row: object, field: PersonalField): string => {
   const fields = row as Fields;
-  // Without this mark, the row's hash covers these fields in clear.
+  // Without this mark, the row's hash covers these fields in clear text.
   if ((field === "fields" || field === "namedActivity" || isPath(field)) && fields["erasableFields"] !== true)
     return "";
   if (field === "fields") {

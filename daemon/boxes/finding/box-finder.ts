@@ -48,7 +48,7 @@ export class BoxFinder {
     this.#parts = parts;
   }
 
-  /** Takes in another box's greeting, and returns this box's. A box that is no member is told nothing. */
+  /** Takes in another box's greeting, and returns this box's. A box that is no member gets no information. */
   answer(from: Credential, received: Greeting): Partial<Greeting> {
     return this.#takeIn(from, received) ? this.#buildGreeting() : {};
   }

@@ -11,7 +11,7 @@ import type { Decide, Engine } from "../engine.ts";
  */
 const titleKeyPattern = /^\/(?:q\/(?:job|message|order|mail-order)\/|q\/mail-orders$|k\/(?:row|receipt)\/)/;
 
-/** Encrypts and decrypts (`open`) the titles inside a JSON text. */
+/** Encrypts and decrypts the titles inside a JSON text. */
 export interface TitleTexts {
   encrypt(json: string): string;
   open(json: string): string;

@@ -1,4 +1,4 @@
-// Mends a damaged ledger from the other boxes. The damaged file stays in use until a copy is whole and verified.
+// Repairs a damaged ledger from the other boxes. The damaged file stays in use until a copy is whole and verified.
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxAccounting } from "#accounting.ts";
@@ -50,7 +50,7 @@ export async function keepsSoundRows(
 
 export class LedgerRepair {
   readonly #parts: Parts;
-  /** A repair is often over before the damage is reported. It is then told afterwards. */
+  /** A repair is often over before the damage is reported. The report then follows the repair. */
   #isUntold: boolean;
   #hasNoSource = false;
   #isStopping = false;

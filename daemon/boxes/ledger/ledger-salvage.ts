@@ -1,4 +1,4 @@
-// Makes a sound backup of a ledger that cannot be mended. The balances are in the state, so no credit is lost.
+// Makes a sound backup of a ledger that cannot be repaired. The balances are in the state, so no credit is lost.
 
 import type { Books } from "#books/index.ts";
 import type { AccountPosition } from "#books/ledger-verification.ts";

@@ -56,7 +56,7 @@ type Answer = Partial<ReturnType<typeof readLostRows>>;
 
 const fileIn = (data: string): string => join(data, "cluster/former-members.json");
 
-/** Writes down, in the data that is prepared in `into`, which boxes have to be told. */
+/** Writes down, in the data that is prepared in `into`, which boxes have to be notified. */
 export async function noteFormerMembers(
   { clustered, accounting, secrets }: FormerMemberParts,
   { into, proof, rows }: { readonly into: string; readonly proof: string; readonly rows: number },
@@ -100,7 +100,7 @@ export async function callFormerMembers(parts: FormerMemberParts): Promise<void>
   const members: KnownBox[] = [];
   for (const member of clock.now() < expiryOf(takeover.identity.certificate) ? takeover.members : []) {
     const { awaited, removed } = accounting.query({ name: "box", id: member.node as BoxId }) ?? {};
-    // One that a token has brought back lists its rows itself.
+    // A box that rejoined with a token lists its rows itself.
     if ((awaited || removed) && !(await fetchLostRows(parts, takeover, member))) members.push(member);
   }
   if (members.length === 0) await rm(fileIn(data));
@@ -139,7 +139,7 @@ async function fetchLostRows(
     log.warn("a former member is shut out, and what it booked is listed", { box: member.node });
     return true;
   } catch (error) {
-    // The former member is running but rejects our certificate or proof, so administrators are told.
+    // The former member is running but rejects our certificate or proof, so administrators are notified.
     if (error instanceof RequestRejected) clustered.refusedBoxes.note(member.node, "unlisted");
     if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) return false;
     throw error;

@@ -50,7 +50,7 @@ export interface MembershipChanges {
   /** Creates a join token. `lifetimeMs` defaults to the standard token lifetime. */
   newToken(lifetimeMs?: number): Promise<{ readonly token: string; readonly hash: string }>;
   join(token: string): Promise<Refusal | undefined>;
-  /** Leaves the cluster. With `forget`, leaves even if the other boxes cannot be told. */
+  /** Leaves the cluster. With `forget`, leaves even if the other boxes cannot be notified. */
   leave(by: Actor, forget: boolean): Promise<Refusal | undefined>;
   setRole(box: BoxRecord, role: "voter" | "observer"): Promise<Refusal | undefined>;
   /** Disconnects a removed box and, if it was a voter, removes it from etcd. */

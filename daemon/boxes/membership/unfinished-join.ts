@@ -29,7 +29,7 @@ export async function joinDurably(data: string, token: string, joinWith: Join): 
   return refused;
 }
 
-/** Waits for the voters as long as a token lasts, since the same power cut may have hit them. */
+/** Waits for the voters as long as a token is valid, since the same power cut may have hit them. */
 export async function resumeJoin(
   { data, engine, isInUse, clock, shutdown }: Parts,
   joinWith: Join,

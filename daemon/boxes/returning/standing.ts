@@ -1,4 +1,4 @@
-// Keeps track of where this box stands in its cluster, and brings it back after a time away. The box checks
+// Keeps track of where this box stands in its cluster, and rejoins it after a time away. The box checks
 // at every start, before it serves anybody, and again whenever no voter accepts its report.
 import { existsSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";

@@ -81,7 +81,7 @@ export interface MetadataRead {
   readonly at: number;
   /** When what was read then expires. */
   readonly validUntil?: number;
-  /** The last try, if it failed. `told` is the server's or the network's own message. */
+  /** The last attempt, if it failed. `told` is the server's or the network's own message. */
   readonly failed?: { readonly at: number; readonly problem: MetadataProblem; readonly told: string };
 }
 

@@ -27,7 +27,7 @@ export interface NamedNetwork {
 
 export interface PlaceNetworks {
   readonly named: readonly NamedNetwork[];
-  /** What every other address allows, including one that a reverse proxy does not tell. */
+  /** What every other address allows, including one that a reverse proxy does not pass on. */
   readonly elsewhere: NetworkAccess;
   /** `logins` for every other address, and for a network that does not say. True until a place says otherwise. */
   readonly loginsElsewhere?: boolean;

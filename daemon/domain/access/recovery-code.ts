@@ -28,7 +28,7 @@ export const normalizeCode = (typed: string): string =>
     .toUpperCase()
     .replaceAll(/[^A-Z0-9]/g, "");
 
-/** Finds the code with this hash. One from a stick lasts an hour. */
+/** Finds the code with this hash. One from a stick is valid for an hour. */
 export function findRecoveryCode(
   { written, stick }: Recovery,
   hash: string,

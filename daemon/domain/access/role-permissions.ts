@@ -10,7 +10,7 @@ const rolesByPermission = {
   /** The list of visits without an account, which names nobody. */
   "visits.see": ["operator", "cashier", "department-head", "auditor", "director"],
   "people.change": [],
-  /** Directories, which bring the people of all sites. */
+  /** Directories, which supply the people of all sites. */
   "people.import": [],
   /** Cards, codes and PINs. */
   "cards.change": ["operator"],

@@ -43,7 +43,7 @@ export interface Effect {
   readonly subject?: string;
 }
 
-/** Refuses the effects of a command that go beyond its safeguards. A missing proof is named first. */
+/** Refuses the effects of a command that go beyond its safeguards. A missing re-authentication is reported first. */
 export function checkSafeguards(safeguards: Safeguards, effects: readonly Effect[]): Refusal | undefined {
   return (safeguards.lacksProof && checkProof(effects)) ?? checkApproval(safeguards, effects);
 }
@@ -80,6 +80,6 @@ function checkApproval(
     : undefined;
 }
 
-/** Whether a refusal only asks for a proof or an approval, so that the same request may succeed later. */
+/** Whether a refusal only asks for re-authentication or an approval, so that the same request may succeed later. */
 export const isSafeguardRefusal = ({ refused }: Refusal): boolean =>
   refused === "proof-needed" || refused === "approval-separate";

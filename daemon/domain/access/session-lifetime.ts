@@ -33,7 +33,7 @@ export interface BrowserSession {
    * invalidates the session.
    */
   readonly returns?: number;
-  /** The session of a long visit lasts this long, idle or not, because a visitor cannot sign in again. */
+  /** The session of a long visit is valid this long, idle or not, because a visitor cannot sign in again. */
   readonly lastsMs?: number;
 }
 

@@ -5,7 +5,7 @@ import type { UserId } from "../ids.ts";
 export interface Lock {
   /** Times of failed attempts, ms since 1970, oldest first; never more than the limit. */
   readonly tries: readonly number[];
-  /** For each try, a short keyed hash of the unknown login or card that was tried, or "". */
+  /** For each attempt, a short keyed hash of the unknown login or card that was tried, or "". */
   readonly marks?: readonly string[];
   /** The end of the record's key, by which locks are listed. */
   readonly subject?: string;
@@ -117,12 +117,12 @@ export function parseLockSubject(subject: string): LockSubject | undefined {
 }
 
 /**
- * Says whether a try is within the window. One far in the future is not, so that setting the clock back a day
+ * Says whether an attempt is within the window. One far in the future is not, so that setting the clock back a day
  * does not lock users out for a day.
  */
 const isRecent = (at: number, { withinMs }: TryLimit, now: number): boolean => Math.abs(now - at) < withinMs;
 
-/** Returns the times of the tries in a record that belong to a count. A record without marks has only one. */
+/** Returns the times of the attempts in a record that belong to a count. A record without marks has only one. */
 export function listAttempts(
   lock: Lock | undefined,
   count: Pick<TryCount, "mark" | "marked">,
@@ -153,8 +153,8 @@ function withAttempts(lock: Lock | undefined, kept: readonly FailedAttempt[]): L
 }
 
 /**
- * Adds a failed attempt to a lock, keeping only the tries that count for its limit `now`. `at` is the time of the
- * try, which is earlier if a box reports it after an outage.
+ * Adds a failed attempt to a lock, keeping only the attempts that count for its limit `now`. `at` is the time of the
+ * attempt, which is earlier if a box reports it after an outage.
  */
 export function withFailedAttempt(
   lock: Lock | undefined,
@@ -169,7 +169,7 @@ export function withFailedAttempt(
   return withAttempts(lock, all.sort((a, b) => a.at - b.at).slice(-most));
 }
 
-/** Returns the lock with only the tries that were made after `at`, or undefined if there are none. */
+/** Returns the lock with only the attempts that were made after `at`, or undefined if there are none. */
 export function keepTriesAfter(lock: Lock, at: number): Lock | undefined {
   const later = listFailedAttempts(lock).filter((each) => each.at > at);
   return later.length === 0 ? undefined : withAttempts(lock, later);

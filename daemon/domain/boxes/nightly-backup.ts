@@ -65,7 +65,7 @@ export interface NightlyBackup extends BackupPlan {
   readonly since: number;
   /** Backups in the folder, newest first. */
   readonly files: readonly BackupFile[];
-  /** Failure of the last try. */
+  /** Failure of the last attempt. */
   readonly failure?: BackupFailure;
   /** The box that is making a backup now, and when it started. */
   readonly running?: { readonly box: BoxId; readonly at: number };

@@ -47,7 +47,7 @@ export interface CalendarRequest {
 
 export const maxTerms = 6;
 export const maxClosures = 60;
-/** No term or year is shorter, because each brings a whole quota and a whole refill. */
+/** No term or year is shorter, because each grants a whole quota and a whole refill. */
 const minPeriodDays = 28;
 /** How many periods before a change keep their days. Reports of earlier ones follow the present calendar. */
 const keptPeriods = 12;

@@ -24,7 +24,10 @@ export interface RolloutFile extends SystemKind {
 export interface UpdateTurn {
   readonly box: BoxId;
   readonly at: number;
-  /** The time of the updater's last status before the turn. Any other status is the result of this turn. */
+  /**
+   * The time of the updater's last status before this box began to install. Any other status is the result of
+   * that installation.
+   */
   readonly statusAt: number;
 }
 

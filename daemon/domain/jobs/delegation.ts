@@ -12,7 +12,7 @@ export interface Delegation {
   readonly createdAt: number;
 }
 
-/** The end of a delegation that lasts until somebody ends it: the first day of the year 9999. */
+/** The end of a delegation that is valid until somebody revokes it: the first day of the year 9999. */
 export const noDelegationEnd = 253_370_764_800_000;
 
 /** The latest last day that can be typed: a little over a year ahead, to catch typing mistakes. */

@@ -140,7 +140,7 @@ function checkLaterRules(rule: Rule, rules: readonly Rule[]): Ineffective | unde
   const kind = rule.action.do;
   if (kind !== "ask" && kind !== "activity") return undefined;
   const later = rules.slice(rules.indexOf(rule) + 1);
-  // An activity brings its own quota, which later rules may test.
+  // An activity has its own quota, which later rules may test.
   if (kind === "activity" && later.some(({ when }) => changedBy.activity?.some((key) => key in when)))
     return undefined;
   const other = findCovering(rule, later, kind);

@@ -25,7 +25,7 @@ export const hasValidSlip = ({ slip }: Pick<User, "slip">, now: number): boolean
 export const hasEndedCode = (user: Pick<User, "slip" | "code">, now: number): boolean =>
   user.code !== undefined && user.slip?.code === user.code && !hasValidSlip(user, now);
 
-/** Whether a new slip brings a code for printers. A code that the user has from elsewhere stays. */
+/** Whether a new slip includes a code for printers. A code that the user has from elsewhere stays. */
 export const takesSlipCode = ({ slip, code }: Pick<User, "slip" | "code">): boolean =>
   code === undefined || code === slip?.code;
 

@@ -144,7 +144,7 @@ export interface User extends PersonProfile {
   readonly setWith?: Readonly<Partial<Record<UserCredentialKind, SetterRights>>>;
   /** For each sign-in service by its name, who signed in as this user first. Nobody else does afterwards. */
   readonly subjects?: Readonly<Record<string, ServiceSubject>>;
-  /** For each sign-in service by its name, those of `groups` that it brought, and may take away again. */
+  /** For each sign-in service by its name, those of `groups` that it supplied, and may remove again. */
   readonly serviceGroups?: Readonly<Record<string, readonly string[]>>;
   readonly patron?: Patron;
   readonly roles?: readonly Role[];

@@ -91,7 +91,7 @@ export function* keepLeaseAccount(
   const counters = forBothKinds((kind) =>
     openCounter(terms, meters, { kind, a3: terms.a3, isLiteral: false }),
   );
-  // The counters remember these counts, which take too long for one turn in a large pool.
+  // The counters remember these counts, which would block the event loop too long in a large pool.
   for (const invoice of invoices.filter(billsClicks)) {
     for (const kind of clickKinds) counters[kind].count(invoice);
     yield;

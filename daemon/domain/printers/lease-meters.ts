@@ -236,7 +236,7 @@ export function readCounter(counters: MeterCounters, kind: CounterKind): number 
   return counters[kind] ?? (other === undefined ? undefined : Math.max(0, counters.total - other));
 }
 
-/** The second clicks of A3 sides that the lessor adds to a counter. Undefined if the device does not tell. */
+/** The second clicks of A3 sides that the lessor adds to a counter. Undefined if the device does not report them. */
 function countSecondClicks(
   counters: MeterCounters,
   kind: CounterKind,

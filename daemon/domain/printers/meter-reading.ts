@@ -6,13 +6,13 @@ import { dayMs } from "../time-units.ts";
 import type { Supply } from "./printer-supply.ts";
 
 /**
- * The counters besides the total, which only some makes tell. `blackLarge` and `colorLarge` count A3 and
+ * The counters besides the total, which only some makes report. `blackLarge` and `colorLarge` count A3 and
  * ledger paper; those pages are also in `black` and `color`.
  */
 export const detailCounters = ["black", "color", "blackLarge", "colorLarge"] as const;
 export type DetailCounter = (typeof detailCounters)[number];
 
-/** Prints, copies and faxes together. A counter that the device does not tell is absent, never 0. */
+/** Prints, copies and faxes together. A counter that the device does not report is absent, never 0. */
 export type MeterCounters = { readonly total: number } & { readonly [Name in DetailCounter]?: number };
 
 /** The `source` of counters that were read over IPP. They may leave out copies and faxes. */

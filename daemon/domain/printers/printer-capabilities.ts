@@ -168,7 +168,7 @@ export function listUnsupportedFeatures(
 const supportsPageRanges = ({ numberUp }: Ticket, { pageRanges, passesOn }: Capabilities): boolean =>
   pageRanges === true && !(passesOn && numberUp > 1);
 
-/** A printer without colour prints monochrome without being told to. */
+/** A printer without colour prints monochrome by default. */
 function hasColorMode(color: ColorMode, { color: hasColor, colorModes }: Capabilities): boolean {
   if (color === "auto") return true;
   if (color === "color") return hasColor;

@@ -26,7 +26,7 @@ interface Cartridge {
   /** The percents that were used up for `pages`. */
   readonly used: number;
   readonly pages: number;
-  /** The pages since the level last fell, and by how much it fell then. Some devices tell only tenths. */
+  /** The pages since the level last fell, and by how much it fell then. Some devices report only tenths. */
   readonly pagesAtLevel: number;
   readonly lastFall: number;
   /** The day of the mail that asked to order the next one. */
@@ -127,7 +127,7 @@ function followCartridges(
           },
         ];
   });
-  // A device may tell no level while its door is open. The cartridge is still the same afterwards.
+  // A device may report no level while its door is open. The cartridge is still the same afterwards.
   const awaited = [...unseen].filter((each) => daysBetween(each.seen, day) < maxRecentReadings);
   return [...seen, ...awaited].slice(0, maxCartridges);
 }

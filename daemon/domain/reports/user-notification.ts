@@ -71,7 +71,7 @@ const maxTitleLength = 80;
 
 /**
  * Whether a message is still shown. `info` messages expire after an hour, except a question or a deletion
- * warning, which lasts as long as its job, and the news of a card, which stays until it is read.
+ * warning, which is kept as long as its job, and the news of a card, which stays until it is read.
  */
 export const isMessageCurrent = ({ notice, at, event, job, ...rest }: Message, now: number): boolean =>
   notice === "confirm" ||

@@ -19,7 +19,7 @@ export interface Delivery {
 export interface WebhookFailure {
   readonly since: number;
   readonly tries: number;
-  /** Time of the next try, ms since 1970. */
+  /** Time of the next attempt, ms since 1970. */
   readonly next: number;
   readonly status?: number;
   /** The system's error message, if there was no response. */
@@ -51,7 +51,7 @@ export const maxWebhooks = 20;
 export const maxKeptDeliveries = 20;
 
 /**
- * How long a box's claim to deliver a webhook lasts. If the box does not renew it in time, another box takes
+ * How long a box's claim to deliver a webhook is valid. If the box does not renew it in time, another box takes
  * over.
  */
 export const webhookLeaseMs = 2 * 60_000;

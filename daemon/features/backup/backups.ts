@@ -166,7 +166,7 @@ export type BackupWriter = (
 
 /**
  * Creates the function that writes a backup to a new local file. An observer's lacks secrets, so it makes one only
- * while no voter can. A damaged ledger is salvaged only if no other box can mend it.
+ * while no voter can. A damaged ledger is salvaged only if no other box can repair it.
  */
 export const createBackupWriter =
   ({ engine, cluster, config, version, ...parts }: FileBackupParts): BackupWriter =>

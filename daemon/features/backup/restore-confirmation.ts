@@ -25,7 +25,7 @@ export async function confirmAdministrator(
 }
 
 /**
- * A backup brings its own administrators and approval rule, so a restore waits for approval. One by the token
+ * A backup contains its own administrators and approval rule, so a restore waits for approval. One by the token
  * or on the socket does not, so that a site can always be recovered.
  */
 export function measureRestore({ accounting }: BackupContext, by: Actor): ActSize | undefined {

@@ -137,7 +137,7 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
   "DELETE /api/v1/cluster/invitations/{name}": async ({ cluster }, { params, by }) =>
     (await cluster.uninvite(params.name, by)) ?? { done: true },
 
-  // The payments that wait for an administrator since a token brought their box back.
+  // The payments that wait for an administrator since their box rejoined with a token.
 
   "GET /api/v1/cluster/payments": (core) => {
     const held = core.accounting.query({ name: "held-payments" });

@@ -35,7 +35,7 @@ export class ScanNotices {
     });
   }
 
-  /** Resolves to false if a box has to know of this scan and could not be told. */
+  /** Resolves to false if a box has to know of this scan and could not be notified. */
   async send(scanner: string, terminal: TerminalName, isRunning: boolean): Promise<boolean> {
     const { accounting, box, log } = this.#parts;
     const copier = accounting.query({ name: "copiers" }).find(({ name }) => name === scanner);
@@ -59,7 +59,7 @@ export class ScanNotices {
   async #noteAt(box: BoxId, copier: CopierName, isRunning: boolean): Promise<boolean> {
     const { peers, clock, accounting } = this.#parts;
     const isMember = accounting.query({ name: "boxes" }).some(({ id, removed }) => id === box && !removed);
-    // A box that was removed from the cluster books no pages, so it need not be told.
+    // A box that was removed from the cluster books no pages, so it need not be notified.
     if (!peers || !isMember) return true;
     const { body } = await peers.call(box, peerPath, {
       query: { copier, running: String(isRunning) },

@@ -12,7 +12,7 @@ export interface CopierUser {
   readonly user: UserId;
   /** Set if the user has not asked for the copier. */
   readonly scansOnly?: true;
-  /** Set for somebody without an account, who is also told of each change of their credit. */
+  /** Set for somebody without an account, who is also notified of each change of their credit. */
   readonly isVisitor?: boolean;
   copied(soFar: CopierSessionTotals): void;
 }
@@ -26,7 +26,7 @@ export interface ActiveSession extends CopierUser {
   charged: Money;
   /** Booked copies. */
   copies: Sides;
-  /** What the terminal was last told of obstacles and credit, as JSON. */
+  /** The obstacles and credit that were last sent to the terminal, as JSON. */
   outlook?: string;
   /** The terms at the last reading, whatever was copied, as JSON. */
   terms?: string;

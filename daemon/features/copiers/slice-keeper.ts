@@ -27,7 +27,7 @@ export function computeSlice(
 ): Slice | undefined {
   const made = money(priceUnbookedPages(unbooked, terms).cost);
   const dearest = Math.max(0, ...terms.functions.map((each) => terms.prices[each]));
-  // In a pause the person may turn to their prints, which can have all that is not yet copied.
+  // In a pause the person may switch to printing, which may use all the credit that the copies have not used.
   const isPaused = made > 0 && !terms.purse && unbooked.every(({ at }) => now - at > maxPageGapMs);
   const use = sumQuotaUse(unbooked, terms);
   const capped =

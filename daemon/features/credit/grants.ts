@@ -17,7 +17,7 @@ import type { GrantPlanView, grantRoutes } from "./routes/grants.ts";
 type GrantRequest = Call<(typeof grantRoutes)["POST /api/v1/users/{login}/grants"]>["body"];
 type PlanRequest = Call<(typeof grantRoutes)["PUT /api/v1/grants/{group}"]>["body"];
 
-/** Gives a user free credit that lasts through the day `until`, in the site's time zone. */
+/** Gives a user free credit that is valid through the day `until`, in the site's time zone. */
 export async function grantCredit(
   core: Core,
   user: User,

@@ -1,7 +1,7 @@
 // Builds the archive of one year of the ledger. It holds every ledger row, in the form from which the row's
 // hash is computed, and a verification script that works without Quoin. The script verifies the hash chain
 // that links the ledger rows, the numbering in each till, and the tills' closings. Names and titles appear
-// only as hashes, except cashiers' names, the identifiers of units, and what earlier versions hashed in clear.
+// only as hashes, except cashiers' names, the identifiers of units, and what earlier versions hashed as clear text.
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";

@@ -182,7 +182,7 @@ export function toFindingViews(
   const titles = printerTitles(core);
   const members = core.accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   const box = members.find(({ id }) => id === core.box)?.name ?? "";
-  // Restoring a backup mends a box that works alone, but would take all the others back in time.
+  // Restoring a backup repairs a box that works alone, but would take all the others back in time.
   const remedyKeyOf = (code: string): Key => {
     const key = `doctor.${code}.remedy.cluster`;
     return members.length > 1 && isKey(key) ? key : (`doctor.${code}.remedy` as Key);

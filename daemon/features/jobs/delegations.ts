@@ -14,7 +14,7 @@ import type { DelegationsView } from "./routes/delegations.ts";
 
 interface DelegationRequest {
   readonly to: string;
-  /** The last day on which the delegation is valid. Without one, it lasts until it is ended. */
+  /** The last day on which the delegation is valid. Without one, it is valid until it is revoked. */
   readonly until: string | undefined;
   readonly by: Actor;
 }

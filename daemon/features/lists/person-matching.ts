@@ -72,7 +72,7 @@ export interface MatchParts {
 /** The most accounts that are compared with one row, and offered for it. */
 export const maxCandidates = 20;
 
-/** The most accounts of one first name whose birth date is tried for a row. Each try computes a hash. */
+/** The most accounts of one first name whose birth date is tried for a row. Each comparison computes a hash. */
 const maxRenamed = 50;
 /** If a class has fewer people than this, its absence from a list is not evidence that it has left. */
 const minTellingClass = 4;

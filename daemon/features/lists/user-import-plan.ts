@@ -96,7 +96,7 @@ export type RowProblem =
   | "group-hidden" // a cloud does not show who is in this group
   | "group-refused" // a cloud refuses to list this group's members
   | "maybe-left-out" // the person may be in such a group, whose members are not to be taken
-  | "leaver-unconfirmed" // a cloud refuses the second look at somebody who seems to have left
+  | "leaver-unconfirmed" // a cloud refuses the second lookup of somebody who seems to have left
   | "mailbox-refused" // Exchange refuses to say whether the account is a person's
   | "mailbox-failed" // Exchange cannot say so for now
   | "domains-refused" // an Active Directory does not list its NetBIOS names

@@ -190,7 +190,7 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
   ];
 }
 
-/** Every administrator is told, whoever else the settings name. */
+/** Every administrator is notified, whoever else the settings name. */
 function buildRecoveryMails(context: NotificationsContext, order: MailOrder & RecoveryNotice): Mail[] {
   const { id, at, step, where } = order;
   const facts =

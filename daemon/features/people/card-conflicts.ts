@@ -1,4 +1,4 @@
-// Tracks attempts to add a card that belongs to another user, so that an administrator can be told.
+// Tracks attempts to add a card that belongs to another user, so that an administrator can be notified.
 import type { UserId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";

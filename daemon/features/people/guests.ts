@@ -102,7 +102,10 @@ export async function addGuest(
   return { user, code };
 }
 
-/** Offered credit lapses when the account closes. It lasts beyond the planned end, in case the stay is extended. */
+/**
+ * Offered credit lapses when the account closes. It stays valid beyond the planned end, in case the stay is
+ * extended.
+ */
 function creditTermsOf(
   { accounting, zone }: GuestParts,
   { creditAs = "taken", endsAt }: GuestRequest,

@@ -218,7 +218,10 @@ export function buildDeploymentScripts(
   };
 }
 
-/** A restored backup brings the box's authority along, but a box that replaces one of a cluster makes its own. */
+/**
+ * A restored backup contains the box's certificate authority, but a box that replaces one of a cluster makes
+ * its own.
+ */
 function findLackForReplacement(context: PrintersContext, uri: string, host: string | undefined) {
   if (host === undefined || isIP(host) !== 0 || /^quoin-.*\.local$/.test(host)) return "name" as const;
   const boxes = context.accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);

@@ -66,7 +66,7 @@ export async function askDevice(
   return { unanswered, leftOut: Object.fromEntries(filter.leftOut), ...answers };
 }
 
-/** PJL waits its turn among the jobs, because most raw ports take one connection at a time. */
+/** PJL is queued with the jobs, because most raw ports take one connection at a time. */
 async function askPrinter(
   { printing }: AskingParts,
   { name, uri }: Printer,

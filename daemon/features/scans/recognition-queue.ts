@@ -28,7 +28,7 @@ export interface RecognitionQueueParts extends Pick<Core, "clock" | "log"> {
 }
 
 const recognizedFormats: readonly DocumentFormat[] = ["application/pdf", "image/jpeg", "image/tiff"];
-/** A scan that has waited so long for its turn is worth more now than searchable later. */
+/** A scan that has waited so long in the queue is worth more now than searchable later. */
 const maxWaitMs = 60 * minuteMs;
 /** A page waits no longer for printing, or a jammed printer would stop all scans. */
 const maxYieldMs = 10 * secondMs;

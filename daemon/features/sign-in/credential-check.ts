@@ -110,7 +110,7 @@ class CredentialCheck implements SignIn {
         this.#checkPassword(user, password, at === "sign-in-page"),
     );
     if (isRefusal(found)) return found;
-    // A print client sends its password with every job, and each reset would give a guesser five more tries.
+    // A print client sends its password with every job, and each reset would give a guesser five more attempts.
     if (at === "ipp") return this.#complete(found, description);
     await this.#tries.forgive(count);
     // A browser's sign-in is logged when its session opens, after the second factor.
@@ -258,7 +258,7 @@ class CredentialCheck implements SignIn {
     return [countOf("reader", terminal), countOf("readers", this.#parts.box)];
   }
 
-  /** A try that finds its count locked is refused at once, and so takes no place in its source's line. */
+  /** An attempt whose count is locked is refused at once, and so takes no place in its source's queue. */
   async #tryInTurn(
     source: QueueSource,
     count: TryCount,

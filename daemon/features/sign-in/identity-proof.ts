@@ -9,7 +9,10 @@ import type { SignInContext } from "./service.ts";
 
 const factorCodePattern = /^[\d ]{6,7}$/;
 
-/** Checks a code of the user's second factor, or else their password, and records the proof for the session. */
+/**
+ * Checks a code of the user's second factor, or else their password, and records the re-authentication for the
+ * session.
+ */
 export async function reauthenticate(
   context: SignInContext,
   { me, session, address }: { readonly me: User; readonly session: BrowserSession; readonly address: string },
@@ -27,8 +30,8 @@ export async function reauthenticate(
 }
 
 /**
- * Records the proof of a user who has just signed in at a sign-in service again. A user with a second factor
- * gives its code or a passkey instead, since the service alone would not sign them in either.
+ * Records the re-authentication of a user who has just signed in at a sign-in service again. A user with a
+ * second factor gives its code or a passkey instead, since the service alone would not sign them in either.
  */
 export async function reauthenticateAtService(
   context: SignInContext,

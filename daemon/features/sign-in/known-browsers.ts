@@ -30,7 +30,7 @@ const deriveToken = (secrets: Pick<Secrets, "mac">, { id, password = "", returns
 const listTokens = (cookie = ""): string[] =>
   cookie.split(".").filter((token) => token.length === tokenLength && /^[\w-]+$/.test(token));
 
-/** Says whether a try comes from a browser in which the user is or was signed in. */
+/** Says whether an attempt comes from a browser in which the user is or was signed in. */
 export function isKnownBrowser(secrets: Pick<Secrets, "mac">, user: User, origin: TryOrigin): boolean {
   if (origin.at !== "sign-in-page") return origin.at === "session";
   const expected = Buffer.from(deriveToken(secrets, user));

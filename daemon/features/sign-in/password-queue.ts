@@ -1,16 +1,16 @@
 // Decides whose password is checked next. Each source (an address, a terminal, a user's known browsers) waits in
-// a line of its own, and the source with the fewest failed attempts goes first. A source with many failed attempts is
-// slowed but never shut out, since a whole class may share it.
+// a queue of its own, and the source with the fewest failed attempts goes first. A source with many failed
+// attempts is slowed but never shut out, since a whole class may share it.
 import { attemptsPerReader } from "#domain/access/sign-in-lockout.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
 
-/** Few enough that a PIN typed after a card, which takes no turn, finds the hasher's queue short. */
+/** Few enough that a PIN typed after a card, which skips these queues, finds the hasher's queue short. */
 const maxRunning = 6;
 const maxRunningPerSource = 4;
 /** Beyond this many waiting checks, only a source that has none waiting may add one. */
 const maxWaitingInAll = 1_024;
-/** A slowed source has one check at a time, and waits this long after each wrong one. */
+/** A slowed source has one check at a time, and waits this long after each failure. */
 export const slowedPauseMs = 1_000;
 /** The most sources whose failed attempts are remembered. The one that has been quiet longest is forgotten. */
 const maxRememberedSources = 10_000;
@@ -40,7 +40,10 @@ export class PasswordQueue {
     this.#clock = clock;
   }
 
-  /** Runs `check` when the source's turn comes. Throws the Fault overloaded if its line is full. */
+  /**
+   * Runs `check` when it reaches the head of the source's queue. Throws the Fault overloaded if that queue is
+   * full.
+   */
   async run<T>(source: QueueSource, check: () => Promise<T>, isWrong: (outcome: T) => boolean): Promise<T> {
     const { name, maxWaiting } = source;
     const line = this.#lines.get(name) ?? { waiting: [], running: 0 };

@@ -3,9 +3,9 @@
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
 import type { Clock } from "#runtime/clock.ts";
 
-/** How long a re-authentication lasts, so that a cashier taking several large payments is asked only once. */
+/** How long a re-authentication is valid, so that a cashier taking several large payments is asked only once. */
 export const reauthenticationValidMs = 15 * 60_000;
-/** The most sessions remembered, more than give a proof at one box within that time. */
+/** The most sessions remembered, more than re-authenticate at one box within that time. */
 const maxSessions = 10_000;
 
 /** The time of each browser session's last re-authentication. */

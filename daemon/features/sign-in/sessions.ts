@@ -34,7 +34,7 @@ interface SignInCredentials {
   readonly link?: string;
   readonly token?: string;
   /**
-   * A secret that proves that this browser is the one that brought the identity provider's response to the
+   * A secret that proves that this browser is the one that delivered the identity provider's response to the
    * box.
    */
   readonly proof?: string;

@@ -29,7 +29,7 @@ export function collectRests(
     .filter(mayFinishHere);
   if (prints.length === 0) return undefined;
   const by = { kind: "user", name: accounting.query({ name: "user", id: user })?.login ?? "" } as const;
-  // The last one first, or it would get its turn at the stopped printer.
+  // The last one first, or it would start at the stopped printer.
   return Promise.allSettled(
     prints.toReversed().map(({ job }) => stops.stop({ job, by, elsewhere: "if-stalled" })),
   );

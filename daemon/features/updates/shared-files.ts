@@ -11,7 +11,7 @@ import type { Installer } from "./updates.ts";
 import type { UpdatePeers } from "./voter-check.ts";
 
 const route = "update-file";
-/** Further boxes turn to one that has the file by then, so no box's line carries all copies. */
+/** Further boxes ask one that has the file by then, so no box's network link carries all copies. */
 const maxTransfers = 2;
 
 export class SharedFiles {

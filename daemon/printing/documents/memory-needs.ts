@@ -33,7 +33,7 @@ async function readHeader(open: Open): Promise<Buffer> {
   return Buffer.from(start);
 }
 
-/** What a picture takes unpacked, which the length of its file does not tell. It adds to `estimateInspection`. */
+/** What a picture takes unpacked, which the length of its file does not show. It adds to `estimateInspection`. */
 export async function estimatePixels(format: DocumentFormat, open: Open): Promise<number> {
   if (format === "image/jpeg") return estimateFirstJpeg(open);
   const bytes = pixelBytes[format];

@@ -42,7 +42,7 @@ export async function printTestPage(
     .catch((error: unknown) => {
       if (!isFault(error)) throw error;
       log.warn("test page not printed", { printer, error });
-      // If the printer gave no reason: the print either timed out, or never got its turn because the printer
+      // If the printer gave no reason: the print either timed out, or never left the queue because the printer
       // was busy.
       return error.trouble ?? (hasStarted ? "timed-out" : "printer-busy");
     });

@@ -463,7 +463,7 @@ export class Arrivals {
     if (running.refused === "queue-paused") this.#paused.add(job.id);
     // These two mean that somebody else has released or deleted the job.
     const isOvertaken = running.refused === "job-not-found" || running.refused === "job-not-possible";
-    // Until jobs keep their questions, a later retry cannot know what was told.
+    // Until jobs keep their questions, a later retry cannot know what the owner was told.
     const isTold =
       this.#deps.accounting.query({ name: "level" }) < questionsFrom
         ? (this.#retries.get(job.id)?.times ?? 0) > 1

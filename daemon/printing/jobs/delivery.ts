@@ -107,7 +107,7 @@ export interface Delivery {
 const driverGraceMs = 180_000;
 
 /**
- * Creates the service that sends jobs to printers. It keeps a separate waiting line of jobs for each printer.
+ * Creates the service that sends jobs to printers. It keeps a separate queue of jobs for each printer.
  */
 export function createDelivery(deps: DeliveryDeps): Delivery {
   const { clock, log, deviceFor, record } = deps;

@@ -1,4 +1,4 @@
-// Finds the questions that no refused release brings up, and waits for the answer to a suggestion.
+// Finds the questions that no refused release raises, and waits for the answer to a suggestion.
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { hasStrength, isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
 import { answerDeadlineOf, suggestionWaitMs } from "#domain/jobs/job-question.ts";

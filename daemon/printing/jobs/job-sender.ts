@@ -43,7 +43,7 @@ interface Origin {
   readonly address: string;
 }
 
-/** A print client that gave no proof: over IPP, LPD or the raw port. */
+/** A print client that did not authenticate: over IPP, LPD or the raw port. */
 interface ClientEvidence extends Origin {
   readonly way: "client";
   readonly queue: Queue;

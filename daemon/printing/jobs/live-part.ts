@@ -1,4 +1,4 @@
-// Finds the job that still needs a document: the one that brought it, or the rest of that job.
+// Finds the job that still needs a document: the one that submitted it, or the rest of that job.
 import type { Accounting } from "#accounting.ts";
 import type { JobId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";

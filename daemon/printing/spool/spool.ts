@@ -282,8 +282,8 @@ export class Spool {
 
   /** Records that sending begins. The first byte may be sent only after this resolves. Throws Fault. */
   async markSending(id: JobId, record: SendingRecord): Promise<void> {
-    // A job that was waiting for its printer can get its turn after the box has stopped. Do not write then,
-    // because the restarted box might already be using the spool directory.
+    // A job that was waiting for its printer can reach the head of the queue after the box has stopped. Do not
+    // write then, because the restarted box might already be using the spool directory.
     if (this.closing) throw new Fault("not-running", "the spool is closed", { retry: "never" });
     return writeSending(this.path(id, "delivery"), record, this.entriesSync);
   }

@@ -1,4 +1,4 @@
-// The box's log on disk. Sign-ins and failed tries have files of their own, so that a flood of failed attempts
+// The box's log on disk. Sign-ins and failed attempts have files of their own, so that a flood of failures
 // pushes out neither the sign-ins nor the rest of the log.
 import type { LogSink } from "./log.ts";
 import { type LogFiles, openLogFiles } from "./log-files.ts";

@@ -1,4 +1,4 @@
-// Records security events (sign-ins, failed attempts, locks, refusals of right) in the log, and so in syslog. An
+// Records security events (sign-ins, failed attempts, locks, access denials) in the log, and so in syslog. An
 // event has no field for what somebody typed: a login that matches no user may be a misplaced password.
 import type { Clock } from "../clock.ts";
 import type { Log } from "./log.ts";
@@ -12,7 +12,7 @@ export const securityEventKinds = {
   "wrong-try": { level: "warn", phrase: "wrong try" },
   "second-factor-failed": { level: "warn", phrase: "wrong second factor" },
   "fresh-proof-failed": { level: "warn", phrase: "wrong fresh proof" },
-  /** The proof may have been right, but the account may not sign in, or a sign-in service's answer was bad. */
+  /** The credential may have been correct, but the account may not sign in, or a sign-in service's answer was bad. */
   "sign-in-refused": { level: "warn", phrase: "sign-in refused" },
   lock: { level: "warn", phrase: "locked after wrong tries" },
   "try-while-locked": { level: "warn", phrase: "try while locked" },

@@ -77,7 +77,7 @@ const serverOf = (address: string): { host: string; port: number } =>
 const promisifySend = (send: (done: (error?: Error | null) => void) => void): Promise<void> =>
   new Promise((resolve, reject) => send((error) => (error ? reject(error) : resolve())));
 
-/** Opens a connection that lasts until `signal` aborts. System errors are thrown. */
+/** Opens a connection that stays open until `signal` aborts. System errors are thrown. */
 async function connectTo(address: string, clock: Clock, signal: AbortSignal): Promise<Connection> {
   const { host, port } = serverOf(address);
   const found = await lookup(host);

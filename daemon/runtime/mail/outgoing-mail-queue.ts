@@ -120,7 +120,7 @@ export class Mailer {
 
   /**
    * Sends an awaited mail that the caller stores and retries itself. It shares the queue's connection, and
-   * may fail without a try while the queue is paused.
+   * may fail without an attempt while the queue is paused.
    */
   async sendUnstored(
     mail: Mail,
@@ -249,7 +249,7 @@ export class Mailer {
     if (!refusal) return due[0];
     const awaited = due.find((pending) => hasteOf(pending) === "cuts-pause");
     if (refusal.pausesQueue) return awaited ?? chooseProbe(this.#listWaiting(), due);
-    // Every third try is made with another mail, in case the first in line is itself what the server refuses.
+    // Every third attempt uses another mail, in case the head of the queue is itself what the server refuses.
     if (this.#refusalsInRow % 3 === 2) due.sort((a, b) => a.tries - b.tries);
     return awaited ?? due[0];
   }
@@ -292,7 +292,7 @@ export class Mailer {
     log.warn("a mail was not delivered", { mail: id, problem: failure.problem, isOver });
   }
 
-  /** A server has accepted a mail, so the chosen ones need not wait for their next try. */
+  /** A server has accepted a mail, so the chosen ones need not wait for their next attempt. */
   async #afterAcceptance(isChosen: (pending: PendingMail) => boolean): Promise<void> {
     const now = this.#parts.clock.now();
     this.#givenUpInRow = [];

@@ -1,4 +1,4 @@
-// A mail that waits in the queue: when its turn comes, and what a failure does to it. Pure.
+// A mail that waits in the queue: when it is due, and what a failure does to it. Pure.
 import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { isAboutOneMail, isSingledOut, type MailFailure } from "./mail-failure.ts";
 import type { Haste } from "./server-pace.ts";
@@ -24,7 +24,7 @@ export interface PendingMail extends QueueOptions {
   /** When the mail was queued, in ms since 1970. */
   readonly at: number;
   readonly tries: number;
-  /** How many of the tries failed because of the server or the account. These do not count against the mail. */
+  /** How many of the attempts failed because of the server or the account. These do not count against the mail. */
   readonly excusedTries?: number;
   /** The server refuses this mail as if it refused the sender, but takes others. So it goes after them. */
   readonly goesLast?: boolean;
@@ -41,7 +41,7 @@ export interface PendingMail extends QueueOptions {
 const retryDelaysMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minutes * minuteMs);
 /** Such a mail is tried for at least this long, so that it survives a weekend. */
 const minWaitMs = 2 * dayMs;
-/** While the queue is paused, a refused mail leaves its turn to the others for at most this long. */
+/** While the queue is paused, a refused mail lets the others go first for at most this long. */
 const maxTurnDelayMs = 10 * minuteMs;
 /** Mails name people and documents, so they do not wait for ever for a server that nobody repairs. */
 const maxWaitMs = 30 * dayMs;
@@ -65,7 +65,7 @@ export function applyFailure(pending: PendingMail, failure: MailFailure, now: nu
     const nextAt = now + Math.min(2 ** excusedTries * minuteMs, maxTurnDelayMs);
     return { ...tried, excusedTries: excusedTries + 1, ...(failure.pausesQueue && { nextAt }) };
   }
-  // One lost answer may mean a lost mail. A server that never answers would get a copy at every try.
+  // One lost answer may mean a lost mail. A server that never answers would get a copy at every attempt.
   if (failure.mayHaveArrived && pending.mayHaveArrived)
     return { ...tried, failure: { problem: "unconfirmed", told: "", isFinal: true }, failedAt: now };
   const delayMs = retryDelaysMs[tries - excusedTries];

@@ -19,7 +19,10 @@ export interface CommandHeader<Name = string> {
    * own.
    */
   readonly id?: CommandId;
-  /** The limits of the request that caused the command. Without them, no proof or approval is asked for. */
+  /**
+   * The limits of the request that caused the command. Without them, no re-authentication or approval is asked
+   * for.
+   */
   readonly safeguards?: Safeguards;
 }
 

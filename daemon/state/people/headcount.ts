@@ -34,7 +34,7 @@ export interface Readiness {
   readonly pays: PagePayer["pays"];
   /** Why the page is refused, whichever of their payers they choose. Absent if it prints. */
   readonly obstacle: Obstacle | undefined;
-  /** Only told apart where the page is refused. */
+  /** Distinguished only where the page is refused. */
   readonly lacksDepartment: boolean;
   readonly people: UserId[];
 }

@@ -46,7 +46,7 @@ export class WindowsNameIndex {
   /** For each name of a domain that a source gives, its DNS names with their numbers of accounts. */
   readonly #dnsNames = new Map<string, Map<string, number>>();
 
-  /** Lists the DNS names that a domain stands for, as far as sources tell. */
+  /** Lists the DNS names that a domain stands for, as far as the sources report them. */
   listDnsNames(domain: string): readonly string[] {
     return [...(this.#dnsNames.get(domain)?.keys() ?? [])];
   }

@@ -44,7 +44,7 @@ export function listWithheld(
   ];
 }
 
-/** Returns the user with what a service brought. A field that a directory or a list supplies is left to that. */
+/** Returns the user with what a service supplied. A field that a directory or a list supplies is left to that. */
 export function withMemberships(
   view: KeyReader,
   provider: GroupGiver,
@@ -66,7 +66,7 @@ export function withMemberships(
   return isWithheld(after) && !isWithheld(user) ? user : after;
 }
 
-/** Replaces the groups that a service brought earlier. Those that were given otherwise stay. */
+/** Replaces the groups that a service supplied earlier. Those that were given otherwise stay. */
 function withServiceGroups(
   { serviceGroups, ...user }: User,
   service: string,

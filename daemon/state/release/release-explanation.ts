@@ -138,7 +138,7 @@ export class Rehearsal {
     return view.get(keys.job(heldAgain ? job.id : restIdOf(job.id)));
   }
 
-  /** Returns what the decision of one release finds, from which its steps are told. It sets nothing aside. */
+  /** Returns what the decision of one release finds, from which its steps are explained. It sets nothing aside. */
   examine(job: Job, printer: PrinterName): ReleaseFindings {
     return this.#decide(this.#openView(), { job, printer, ticket: job.ticket });
   }
@@ -241,7 +241,10 @@ export class Rehearsal {
     };
   }
 
-  /** Yields the other purses that could pay for a refused job. Each try is a whole decision, so few are made. */
+  /**
+   * Yields the other purses that could pay for a refused job. Each purse takes a whole decision, so only a few
+   * are tried.
+   */
   *#findOtherPayers(release: PlannedRelease, user: User, found: ReleaseFindings): Generator<WayOut> {
     const view = this.#openView();
     if (isRefusedWhoeverPays(view, found)) return;
@@ -292,7 +295,7 @@ export class Rehearsal {
 
 /** Whether a release was refused before its payer was chosen, or by a quota that caps all prints of its owner. */
 function isRefusedWhoeverPays(view: View, { priced, refusal }: ReleaseFindings): boolean {
-  // A budget brings its activity, whose quota such a rule reads.
+  // A budget implies its activity, whose quota such a rule reads.
   if (readRuleBook(view)?.rules.some(({ when }) => testsQuota(when))) return false;
   if (!priced) return refusal?.refused !== "purse-not-allowed";
   const isOwnQuota = refusal?.refused === "quota-reached" && refusal.with?.["owner"] === "user";

@@ -90,7 +90,7 @@ class KeptList {
   }
 }
 
-/** Reads the records of this box's copy of the state. It has to be told of every change, in order. */
+/** Reads the records of this box's copy of the state. It has to be notified of every change, in order. */
 export class KeptRecords {
   readonly #projection: ReadableKeys;
   readonly #stored: Pick<StateReader, "get" | "scan">;

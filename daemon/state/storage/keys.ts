@@ -143,7 +143,7 @@ export interface Epoch {
   readonly held?: number;
   readonly safe?: number;
   /**
-   * The end of the box's journal when a token last brought the box back. Payments up to that entry wait for
+   * The end of the box's journal when the box last rejoined with a token. Payments up to that entry wait for
    * an administrator.
    */
   readonly distrustedUpTo?: number;

@@ -36,7 +36,7 @@ export function startRehearsal(state: StateReader, readStored: ReadableKeys["get
   };
   const execute = (command: Command, browserToken?: string): Outcome => {
     if (state.isAlone && !offlineRuleOf(command.name).startsWith("journal")) return refuse("box-cut-off");
-    // A proof and the approval of an amount are asked for the whole act, before it begins.
+    // Re-authentication and the approval of an amount are asked for the whole act, before it begins.
     const safeguards = defined({ administrators: safeguardsOf(command.by)?.administrators });
     const { outcome, writes } = decide({ ...command, safeguards }, read, browserToken);
     for (const [key, value] of writes) if (!key.startsWith("/k/")) written.set(key, value);

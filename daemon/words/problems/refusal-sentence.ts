@@ -21,7 +21,7 @@ export function refusalSentence(
   zone?: string,
 ): string {
   const facts = refusal.refused === "quota-reached" ? toQuotaFacts(refusal.with ?? {}) : (refusal.with ?? {});
-  // A failed connection has the same sentences in every refusal, unless the refusal brings them as its remedy.
+  // A failed connection has the same sentences in every refusal, unless the refusal carries them as its remedy.
   const connection = explainConnectionLine(language, String(facts["told"]));
   if (connection !== undefined && facts["remedy"] === undefined) return connection;
   const message = refusals[refusal.refused].sentences.find(({ needs }) =>

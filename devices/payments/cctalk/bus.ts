@@ -50,7 +50,7 @@ export class CctalkBus {
   readonly receive = (bytes: Uint8Array): void => this.#onBytes(bytes);
 
   /**
-   * Sends a request, by default with up to three tries. After a BUSY reply it waits and resends, because the
+   * Sends a request, by default with up to three attempts. After a BUSY reply it waits and resends, because the
    * device has not acted on the request.
    */
   send(to: BusAddress, header: number, data: readonly number[] = [], tries = maxTries): Promise<Reply> {

@@ -8,7 +8,7 @@ import { systemClock } from "#runtime/clock.ts";
 import type { PlannedRun } from "#runtime/periodic-tasks.ts";
 
 export interface Cost {
-  /** The longest turn of the main thread, in ms of processor. */
+  /** The longest turn of the event loop, in ms of processor. */
   readonly hold: number;
   /** The second longest turn. */
   readonly nextHold?: number;

@@ -38,7 +38,7 @@ test("a command resent because the cluster leader did not answer is marked as po
   ]);
 });
 
-test("a command resent to the cluster leader is not marked as a possible duplicate if the first try never left the box", async () => {
+test("a command resent to the cluster leader is not marked as a possible duplicate if the first attempt never left the box", async () => {
   assert.deepEqual(await recordForwarding(new StoreUnavailable("nobody there")), [
     ["first", { command: "pay" }],
     ["second", { command: "pay" }],

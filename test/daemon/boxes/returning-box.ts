@@ -93,7 +93,7 @@ async function startVoter(
   return { clustered, identity, etcd, recordOf, voterData: data };
 }
 
-/** Puts the box `attic` into a drawer for `days` days. Its certificate lasts 365. */
+/** Puts the box `attic` into a drawer for `days` days. Its certificate is valid for 365 days. */
 export async function putAway(t: TestContext, role: "voter" | "observer", days: number) {
   const ca = await makeCa("School", tools);
   const world = new World();

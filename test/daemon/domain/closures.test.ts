@@ -10,7 +10,7 @@ test("France has eleven public holidays, of which three move with Easter", () =>
     assert.ok(isClosedOn({ holidays: "france" }, day), day);
 });
 
-test("credit that is offered in the closure which ends a year lasts through the next", () => {
+test("credit that is offered in the closure which ends a year is valid through the next", () => {
   const library = { yearStarts: "01-01", terms: ["01-01"], closures: [{ from: "12-24", to: "01-02" }] };
   assert.deepEqual(
     ["2027-07-15", "2027-12-23", "2027-12-24"].map((day) => defaultLastDay(Date.parse(day), "UTC", library)),

@@ -1,4 +1,4 @@
-// Tests that an open console does not make a box that has just started index all its people in one turn.
+// Tests that an open console does not make a box that has just started index all its people without yielding.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, signInBrowser, startTestApi } from "./api-fixture.ts";

@@ -89,7 +89,7 @@ test("an old browser session cannot grant large amounts or access without re-aut
   await must(boss, "PATCH /users/ann", { roles: ["auditor"] });
 });
 
-test("a PIN, code, card or mail address changes in an old browser session only after a proof", async () => {
+test("a PIN, code, card or mail address changes in an old browser session only after re-authentication", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss } = site;
   const ann = await signInBrowser(it, "ann");

@@ -18,7 +18,7 @@ const announce = (length?: string, destroy = (): void => undefined) => ({
   destroy,
 });
 
-test("in a full room the slowest upload of the greediest caller gives way, and a single slow line stays", async () => {
+test("when uploads are at their limit, the slowest one of the greediest caller is dropped, and a single slow connection stays", async () => {
   const clock = new ManualClock();
   const uploads = new UploadAdmission(clock);
   const dropped: number[] = [];

@@ -31,7 +31,7 @@ test("two photos run side by side on a large box", async () => {
   await expectRunning("first", "second");
 });
 
-test("on a small box large documents take turns, even one too large, and letters pass them", async () => {
+test("with little memory, large documents are queued, even one too large, and small ones overtake them", async () => {
   const { begin, end, expectRunning } = startBox(550);
   for (const [name, size] of Object.entries({ photo: 270, atlas: 900, slides: 200, a: 80, b: 80, c: 80 }))
     void begin(name, size);

@@ -1,4 +1,4 @@
-// A long list of jobs is priced in turns. Keys that are pressed meanwhile wait for the prices.
+// A long list of jobs is priced in time slices. Keys that are pressed meanwhile wait for the prices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";

@@ -148,7 +148,7 @@ export class MemoryService implements TerminalService {
     this.refusals.push(refusal);
   }
 
-  /** Set while the reader is over its limit of wrong tries. */
+  /** Set while the reader is over its limit of failed attempts. */
   isOverLimit = false;
   async signInByCard(number: string): Promise<User | Refusal> {
     return this.isOverLimit ? refuse("card-needs-secret") : this.#known(this.#cards.get(number), "card");

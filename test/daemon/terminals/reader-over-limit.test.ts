@@ -1,4 +1,4 @@
-// Tests a terminal whose reader is over its limit of wrong tries.
+// Tests a terminal whose reader is over its limit of failed attempts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
@@ -23,7 +23,7 @@ function setUp() {
   return { clock, terminal };
 }
 
-test("a card reader locked after too many wrong tries shows the same PIN screens for a known card as for an unknown one", async () => {
+test("a card reader locked after too many failed attempts shows the same PIN screens for a known card as for an unknown one", async () => {
   const listScreens = async (card: string) => {
     const { clock, terminal } = setUp();
     const screens = [];
@@ -47,7 +47,7 @@ test("a card reader locked after too many wrong tries shows the same PIN screens
   );
 });
 
-test("at a card reader locked after too many wrong tries, a user can still sign in with card and PIN, by keypad or screen", async () => {
+test("at a card reader locked after too many failed attempts, a user can still sign in with card and PIN, by keypad or screen", async () => {
   const onKeypad = setUp().terminal;
   await onKeypad.card("A1");
   for (const key of ["2", "5", "8", "0", "enter"] as const) await onKeypad.key(key);

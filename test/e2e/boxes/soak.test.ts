@@ -1,4 +1,4 @@
-// Runs a short soak: people pay and print at three real boxes while lines are cut and processes are killed.
+// Runs a short soak: people pay and print at three real boxes while network links are cut and processes are killed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { injectPlannedFaults } from "#test/rig/faults.ts";

@@ -46,7 +46,7 @@ test("the home page names a missing program's package, and turns on encryption w
     fields.map((field) => (field as unknown as { value: string }).value),
   );
   assert.ok(typed.includes("apt install poppler-utils"), typed.join());
-  // This box's certificate page cannot mend another box.
+  // This box's certificate page cannot fix another box.
   await page.getByRole("listitem").filter({ hasText: "Expire ici" }).getByRole("link").waitFor();
   await page.getByRole("listitem").filter({ hasText: "Expiré ailleurs" }).getByRole("button").click();
   await page.getByText("Ouvrez la console de ce boîtier-là.").waitFor();

@@ -1,4 +1,4 @@
-// Gives a real box networks and a public address, and comes to each of its doors from each network.
+// Gives a real box networks and a public address, and connects to each of its listeners from each network.
 import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
@@ -94,7 +94,7 @@ async function startPlace() {
 const { box, lpd, raw, from, operatorAt, signInAt, ipp, jobsFrom, stop } = await startPlace();
 after(stop);
 
-test("each network opens only the doors that it allows", async () => {
+test("each network reaches only the services that it allows", async () => {
   const expected = {
     [office]: "health portal visit ipp lpd raw console metrics",
     [lab]: "health portal visit ipp lpd raw",

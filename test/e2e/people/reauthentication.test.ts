@@ -1,4 +1,4 @@
-// Tests the console of a browser that was left open: it asks for a proof and then repeats the request.
+// Tests the console of a browser that was left open: it asks for re-authentication and then repeats the request.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "#domain/money/money.ts";

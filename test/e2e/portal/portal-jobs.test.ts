@@ -97,7 +97,7 @@ test("the portal prints page ranges and several jobs at once, and shows the cred
   );
 });
 
-/** Delays the page's releases until `sendReleases()`, as a slow line would. */
+/** Delays the page's releases until `sendReleases()`, as a slow connection would. */
 const delayReleases = `{
   const send = window.fetch;
   const allowed = new Promise((resolve) => { window.sendReleases = resolve; });
@@ -142,7 +142,7 @@ const delayEdits = `{
   };
 }`;
 
-test("on a slow line, Print waits for the option chosen just before it, and prints nothing if that is refused", {
+test("on a slow connection, Print waits for the option chosen just before it, and prints nothing if that is refused", {
   skip,
   timeout,
 }, async (t) => {

@@ -292,7 +292,7 @@ test("a unit that was named after an erased person goes by a title without the n
   await box.quoin("ledger", "verify");
 });
 
-/** Opens the encrypted files of a folder, and the lists inside them. */
+/** Decrypts the files of a folder, and the lists inside them. */
 async function readSealedFiles(data: string, folder: string): Promise<string[]> {
   const secrets = await openBoxSecrets(data);
   const names = readdirSync(join(data, folder)).filter((name) => !name.endsWith(".new"));

@@ -18,7 +18,7 @@ import {
   readLedgerStatus,
 } from "../support/ledger-damage.ts";
 
-test("a damaged ledger takes no money, and is mended from a box that was off", {
+test("a damaged ledger takes no money, and is repaired from a box that was off", {
   skip: needs("etcd"),
 }, async () => {
   await using site = await Site.start({ boxes: 2, links: proxyLinks() });

@@ -189,7 +189,7 @@ test("if a restored backup cannot start, the old data returns and the reason is 
   await addAdministrator(other);
   const file = await backup(t, other);
 
-  // A backup brings its currency, so only a file that names another keeps it from starting.
+  // A backup contains its currency, so only a file that names another keeps it from starting.
   const { box } = await startHallInOwnProcess(t, { box: { config: `${hallConfig}currency: EUR\n` } });
   await addAdministrator(box);
   await box.quoin("topup", "amelie", "1.00", "--reason", "here");

@@ -1,4 +1,4 @@
-// Tests real boxes that may not come back by themselves: both sides say why, a token brings the box back, and
+// Tests real boxes that may not come back by themselves: both sides say why, a token readmits the box, and
 // an administrator decides about the money that it took.
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -223,7 +223,7 @@ const chooseGray = (ppd: string): readonly string[] => [
   grayChoice.exec(ppd)?.[1]?.replace(/\s+/, "=") ?? "",
 ];
 
-/** For some drivers CUPS makes a PDF grey by itself. PostScript keeps its colours, so only the command tells. */
+/** For some drivers CUPS makes a PDF grey by itself. PostScript keeps its colours, so only the command shows it. */
 const redPage = `%!PS-Adobe-3.0
 %%Pages: 1
 %%EndComments

@@ -1,4 +1,4 @@
-// Tests a reader over its limit of wrong tries with a real box, its screen and the console.
+// Tests a reader over its limit of failed attempts with a real box, its screen and the console.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";

@@ -1,5 +1,5 @@
 // Runs a real Active Directory of Samba that serves LDAP alone. Samba insists on its usual ports, so it runs in a
-// network namespace of its own, and is reached through doors on free ports.
+// network namespace of its own, and is reached through forwarders on free ports.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -108,7 +108,7 @@ async function measureMachine(observed: Observations, over: AbortSignal): Promis
   await removeDirectory(directory);
 }
 
-/** Waits until `isOver`, which is told for how long the machine has been calm since the wait began. */
+/** Waits until `isOver`, whose argument says how long the machine has been calm since the wait began. */
 export async function waitCalmly(
   site: Site,
   observed: Observations,

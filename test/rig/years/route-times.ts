@@ -5,7 +5,7 @@ import { department, printerName } from "../workload.ts";
 import { dateOf, group, head, type School, teacher, till } from "./school.ts";
 
 export interface RouteTimes {
-  /** The least processor time of all threads in several tries, and the lines of the answer. */
+  /** The least processor time of all threads in several attempts, and the lines of the answer. */
   readonly measured: ReadonlyMap<ShortName, { readonly ms: number; readonly lines: number }>;
   /** The routes that gave no answer to measure, each with the reason. */
   readonly unmeasured: ReadonlyMap<ShortName, string>;
@@ -16,7 +16,7 @@ export interface RouteTimes {
  * once, so that one backup cannot disturb all tries of a route.
  */
 const rounds = 3;
-/** A route that costs more than this is tried only twice. The first try may have to start a thread. */
+/** A route that costs more than this is tried only twice. The first attempt may have to start a thread. */
 const enoughMs = 100;
 const isLeftOut = (name: ShortName): boolean => name.startsWith("GET /discovery/");
 

@@ -111,7 +111,7 @@ async function liveYear(
   for (let n = 0; n < closingJumps; n++) await moved.pass(closingJumpMs);
 }
 
-/** A certificate lasts a year, so each box has to have renewed its own about once in each. */
+/** A certificate is valid for a year, so each box has to have renewed its own about once in each. */
 function* findMissedRenewals(site: Site, years: number): Generator<string> {
   for (const { name, text } of site.logs()) {
     const renewals = text.split("the certificate of this box was renewed").length - 1;

@@ -33,7 +33,7 @@ export class Auditor {
     this.events.set(event, (this.events.get(event) ?? new Set<string>()).add(title));
   }
 
-  /** `owner` is the login of whoever got the job on its arrival. A job with a proof has to reach its maker. */
+  /** `owner` is the login of whoever got the job on its arrival. An authenticated job has to reach its sender. */
   sentJob(job: SentJob, owner: string | undefined, hasProof: boolean): void {
     this.documents.set(job.id, job);
     if (owner ? owner !== job.maker.login : hasProof) this.#find(`owner: ${owner ?? "nobody"} gets`, job);

@@ -1,5 +1,5 @@
 // The copier beside a simulated box. The production controller reads its counters, locks it if it has a lock, and
-// books its pages. The auditor is told of each side as it comes out.
+// books its pages. The auditor is notified of each side as it comes out.
 import type { Accounting } from "#accounting.ts";
 import type { AccountId, BoxId, CopierName } from "#domain/ids.ts";
 import { payingAccount } from "#domain/limits/purse.ts";

@@ -1,4 +1,4 @@
-// Form that makes this box the only voter, for good. An observer asks for a proof that is written on no box.
+// Form that makes this box the only voter, for good. An observer asks for the recovery code or a backup's passphrase.
 import type { ClusterBoxView } from "#features/cluster/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";

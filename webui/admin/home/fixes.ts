@@ -7,5 +7,5 @@ export type FindFix = (code: string, subject?: string) => FixLink | undefined;
 /** The console's layout provides this lookup, because only the layout knows all of the console's pages. */
 export const FindFixContext = createContext<FindFix>(() => undefined);
 
-/** Says whether a fix's page changes only the box that serves it, and so cannot mend another box. */
+/** Says whether a fix's page changes only the box that serves it, and so cannot fix another box. */
 export const isLocalFix = (fix: FixLink | undefined): boolean => fix?.at === "/admin/certificate";

@@ -104,7 +104,10 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   );
 }
 
-/** With a fixed address DHCP tells the box nothing, so what it told about names is proposed in empty fields. */
+/**
+ * With a fixed address DHCP tells the box nothing, so the name settings that it last gave are proposed in empty
+ * fields.
+ */
 function chooseAddressMode(form: Fields<NetworkValues>, network: NetworkView, isFixed: boolean): void {
   form.setFieldValue("isFixed", isFixed);
   for (const field of ["nameServers", "searchDomains"] as const) {

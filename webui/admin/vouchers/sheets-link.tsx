@@ -1,4 +1,5 @@
-// Link to the printable sheets of a batch. They show the vouchers' codes, so the box may ask for a proof first.
+// Link to the printable sheets of a batch. They show the vouchers' codes, so the box may ask for
+// re-authentication first.
 import { Button, type ButtonProps } from "@mantine/core";
 import { apiUrl } from "#shared/api.ts";
 import { useFileLinks } from "#shared/file-links.tsx";

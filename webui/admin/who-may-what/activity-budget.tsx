@@ -28,7 +28,7 @@ export function OpenActivityBudget({ only, done = () => undefined }: Props) {
   const { wordOf, isNew, choices } = useUnitNames("activity", typed);
   const name = only ?? wordOf(typed.trim());
   const { data: budgets } = useApi("GET /api/v1/budgets", { select: (answer) => answer.budgets });
-  // After a later request has failed, a second try goes on with the budget that the first one opened.
+  // After a later request has failed, a second attempt continues with the budget that the first one opened.
   const opened = useRef<string>(undefined);
   const isTaken =
     opened.current !== name &&

@@ -31,7 +31,7 @@ interface Draft {
   readonly rule: Rule;
   /** The rules as they were when the draft was begun. */
   readonly from: RulesView;
-  /** Set once the name was typed. A proposed one lasts only as long as the action that it describes. */
+  /** Set once the name was typed. A proposed name is replaced when the rule's action changes. */
   readonly isNamed: boolean;
 }
 

@@ -19,7 +19,7 @@ export const isValidShare = (share: ShareValue): boolean => share === null || sh
 interface Props {
   readonly value: ShareValue;
   readonly change: (share: ShareValue) => void;
-  /** The price of a black page, by which the share is also told in pages. */
+  /** The price of a black page, by which the share is also shown in pages. */
   readonly pagePrice?: number | undefined;
 }
 

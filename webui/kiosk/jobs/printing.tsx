@@ -52,7 +52,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
   );
 }
 
-/** Screen for a printer that has stopped during a job. The user mends it, or touches the printer to finish at. */
+/** Screen for a printer that has stopped during a job. The user fixes it, or touches the printer to finish at. */
 export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, resumable, keeps } = screen;

@@ -106,7 +106,7 @@ function ActivityQuestion({ job, release }: QuestionProps) {
     "PATCH /api/v1/me/jobs/{job}",
     { params: { job: job.id }, body: { activity: chosen ?? "" } },
     (changed) => {
-      // The activity can change the price or bring another question, which must be seen first.
+      // The activity can change the price or raise another question, which must be seen first.
       const now = findOpenPlace(changed);
       const isAsShown =
         now &&

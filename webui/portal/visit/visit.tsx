@@ -117,8 +117,8 @@ function Total({ bill, next }: { readonly bill: VisitBill; readonly next: () => 
 }
 
 /**
- * Lets the visitor choose a printer where that changes the bill. The box is told the choice, also one made by a
- * printer's QR code, so that the cash desk asks for the same amount.
+ * Lets the visitor choose a printer where that changes the bill. The page sends the choice to the box, also one
+ * made by a printer's QR code, so that the cash desk asks for the same amount.
  */
 function BilledPrinter({ bill, jobs }: { readonly bill: VisitBill; readonly jobs: readonly MyJobView[] }) {
   const { say, printerName } = useWords();

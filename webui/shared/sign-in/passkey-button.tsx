@@ -1,4 +1,4 @@
-// The button that asks for a passkey, at sign-in and in the proof dialog.
+// The button that asks for a passkey, at sign-in and in the re-authentication dialog.
 import { Stack } from "@mantine/core";
 import { IconFingerprint } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

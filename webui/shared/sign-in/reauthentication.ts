@@ -1,4 +1,4 @@
-// Handles requests that need re-authentication: a dialog asks the user for a proof, and then the request is
+// Handles requests that need re-authentication: a dialog asks the user to prove who they are, and then the request is
 // sent again. Every request to the API passes through here.
 
 /** Asks the user to re-authenticate. Resolves to false if they cancel. */

@@ -1,4 +1,4 @@
-// Buttons of the proof dialog for users who sign in through a sign-in service.
+// Buttons of the re-authentication dialog for users who sign in through a sign-in service.
 import { Button, Stack } from "@mantine/core";
 import { useEffect } from "react";
 import { useApiAction } from "../actions.ts";

@@ -1,4 +1,4 @@
-// Carries the result of a sign-in service's window back to the page that asked for a proof. The window is a
+// Carries the result of a sign-in service's window back to the page that asked for re-authentication. The window is a
 // separate one, so that the page keeps what the user has typed or chosen.
 
 const channelName = "quoin-proof";
@@ -12,7 +12,7 @@ export function relayServiceProof(): void {
   window.close();
 }
 
-/** Calls `receive` with the token that a service's window brings back. Returns the function that stops. */
+/** Calls `receive` with the token that a service's window returns. Returns the function that stops. */
 export function awaitServiceProof(receive: (proof: string) => void): () => void {
   const channel = new BroadcastChannel(channelName);
   channel.onmessage = ({ data }) => receive(String(data));

@@ -66,7 +66,7 @@ interface CodeProps {
   readonly entered: (session: SessionView) => void;
 }
 
-/** Repeats the first step, since each try needs a new challenge, and answers that with a passkey. */
+/** Repeats the first step, since each attempt needs a new challenge, and answers that with a passkey. */
 const signInByPasskey = (send: CodeProps["send"]): Promise<SessionView> =>
   send({}).catch(async (error: unknown) => {
     const options = error instanceof Problem ? error.with["passkey"] : undefined;

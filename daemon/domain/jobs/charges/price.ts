@@ -248,7 +248,7 @@ export interface Quote {
   readonly resized?: readonly SizeChange[];
   /** Set if the job prints only for somebody who has seen `resized`. */
   readonly asksSize?: true;
-  /** A cheaper printer about which the owner could not be asked. They are told once the job has printed. */
+  /** A cheaper printer about which the owner could not be asked. They are notified once the job has printed. */
   readonly missed?: Suggestion;
 }
 

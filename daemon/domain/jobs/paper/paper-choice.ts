@@ -131,7 +131,7 @@ export const listSheetNames = (printer: PrinterPaper): readonly string[] =>
 
 /**
  * Picks the one paper on which a document is printed. Returns undefined if each page finds its own paper, or if
- * the printer's papers are unknown. A printer with a roll is told the size if all pages have the same.
+ * the printer's papers are unknown. A printer with a roll is sent the size if all pages have the same.
  *
  * If the printer lacks one of the sizes, the first choice is the document's most common size. For posters, the
  * next is the next larger paper, or the printer's largest. The last resort is the printer's default.

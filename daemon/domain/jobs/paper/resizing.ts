@@ -27,7 +27,7 @@ interface PlannedPrint {
   readonly fitsSlides?: boolean;
 }
 
-/** Returns the fields of a quote that tell of changed sizes. There are none if every page gets its own paper. */
+/** Returns the fields of a quote that describe changed sizes. There are none if every page gets its own paper. */
 export function describeResizing(
   print: PlannedPrint,
   prices: UserPrices,
@@ -99,7 +99,7 @@ function findOutcome(print: PlannedPrint, page: PaperSize | undefined, sheet: Pa
     ? describeScale(scaleToFit(page, sheet) * (making?.zoom ?? 1))
     : { outcome: "fitted" };
   if (making?.sheet) return fitted;
-  // The box leaves these pages as they are, so the outcome depends on what the printer can be told.
+  // The box leaves these pages as they are, so the outcome depends on which options the printer accepts.
   const fits = page !== undefined && isWithinSheet(page, sheet);
   const scaling = passThroughFormats.includes(format)
     ? "none"

@@ -24,8 +24,8 @@ export const needsTurning = ({ raster }: PackedFacts, printer: PrinterPaper): bo
   (raster?.landscapeWidth ?? 0) > (findMaxPageWidth(printer) ?? Number.POSITIVE_INFINITY);
 
 /**
- * Names the paper of each page of a PDF of several sizes, for a printer with a roll that can be told so. If the PDF
- * is converted, `written` says which of its pages the printer gets, and how often.
+ * Names the paper of each page of a PDF of several sizes, for a printer with a roll that accepts a size for
+ * each page. If the PDF is converted, `written` says which of its pages the printer gets, and how often.
  */
 export function withPagePapers(
   ticket: Ticket,

@@ -68,7 +68,7 @@ export class KnownCopiers {
     return this.#lastRequests.get(name);
   }
 
-  /** Waits for the address's turn. Throws Fault overloaded if that is far away. */
+  /** Waits until the address's rate limit allows a request. Throws Fault overloaded if the wait would be long. */
   async slowDown(address: string): Promise<void> {
     const { clock } = this.#core;
     const now = clock.monotonic();

@@ -30,7 +30,7 @@ export function* checkPrecautions(context: DiagnosisContext): Iterable<FindingFa
   const { accounting, cluster, scope } = context;
   if (scope || accounting.query({ name: "claimed" }) === undefined) return;
   if (cluster.contact().cutOffSince !== undefined) return;
-  // A missing proof has a finding of its own.
+  // A missing recovery code or passphrase has a finding of its own.
   if (findPrecautions(context, cluster)?.open.some((step) => step !== "recovery-proof"))
     yield { level: "advice", code: "cluster-precautions" };
 }

@@ -9,7 +9,7 @@ import { type FindingFacts, joinNames } from "./finding.ts";
 
 /** How long a replaced currency is reported. Nothing is left to repair, so no act could end the finding. */
 const currencyAdviceMs = 7 * dayMs;
-/** Nothing shows that people have been told of a theft, either. */
+/** Nothing shows that people have been informed of a theft, either. */
 const theftAdviceMs = 14 * dayMs;
 
 interface SettingsFacts extends Pick<Core, "sharedSettings" | "currency"> {

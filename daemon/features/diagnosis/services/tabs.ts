@@ -7,7 +7,7 @@ import type { DiagnosisContext } from "../service.ts";
 import { printRoom } from "./document-services.ts";
 import { directory, payment, vouchers } from "./people-services.ts";
 
-/** The first run makes a group for the staff and says who pays for it. That alone brings no tab. */
+/** The first run makes a group for the staff and says who pays for it. That alone shows no tab. */
 const isStaffGroup = ({ name }: { readonly name: string }): boolean =>
   languages.some(
     (language) => foldForSearch(sayAt("library", language, "first-run.group.staff")) === foldForSearch(name),

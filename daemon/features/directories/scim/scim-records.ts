@@ -42,7 +42,7 @@ const indexedPaths: Readonly<Record<ScimType, readonly (readonly string[])[]>> =
 const nameOf = (path: readonly string[]): string => path.join(".").replace(/\.value$/, "");
 export const listIndexedNames = (type: ScimType): readonly string[] => indexedPaths[type].map(nameOf);
 
-/** Records that are read before other work gets a turn. */
+/** Records that are read before yielding to the event loop. */
 const pageSize = 250;
 const hashLength = 22;
 

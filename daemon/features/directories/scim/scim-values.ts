@@ -1,4 +1,4 @@
-// Checks the values that a client sends against their attributes, and brings them into the form that is kept. Pure.
+// Checks the values that a client sends against their attributes, and normalises them for storage. Pure.
 import { ScimError } from "./scim-error.ts";
 import { isAttributeName, isSchemaId } from "./scim-filter.ts";
 import { type Attribute, findSubAttribute, isSameName } from "./scim-schemas.ts";

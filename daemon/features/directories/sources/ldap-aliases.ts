@@ -8,7 +8,7 @@ import { type CheckedPerson, maxAliases, type PersonProblem } from "./source-per
 
 /**
  * Returns the options for a read at a feature level. While boxes of an earlier release are in the cluster, no alias is
- * read: they would store a person's hash without the aliases, and no later run would bring those.
+ * read: they would store a person's hash without the aliases, and no later run would supply those.
  */
 export const withAliasesFor = (level: number, options: DirectoryOptions): DirectoryOptions =>
   level < cloudSourcesFrom ? { ...options, attributes: { ...options.attributes, aliases: "" } } : options;

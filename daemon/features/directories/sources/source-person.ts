@@ -115,7 +115,7 @@ export function checkPerson(
   return { person: cards ? { ...person, cards } : person, problems };
 }
 
-/** Leaves out the Windows names until every box knows them. The first full read after that brings them. */
+/** Leaves out the Windows names until every box knows them. The first full read after that supplies them. */
 export function limitToLevel(checked: CheckedPerson, level: number): CheckedPerson {
   if (level >= windowsNamesFrom || !checked.person) return checked;
   const { windowsNames: _later, ...fields } = checked.person.fields;

@@ -1,4 +1,4 @@
-// Opens the encrypted secrets of a source.
+// Decrypts the secrets of a source.
 
 import { openSecret, type SecretReader } from "#access/record-secrets.ts";
 import type { Source } from "#domain/people/user-source.ts";

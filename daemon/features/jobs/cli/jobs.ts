@@ -66,7 +66,7 @@ export const jobCommands = noun("job", [
       const request = { params: { job: id }, query: { printer: order.printer } };
       const job = await context.client.call("GET /api/v1/jobs/{job}", request);
       const { otherwise = [], asksSize } = job.places?.find(({ printer }) => printer === order.printer) ?? {};
-      // A script has nobody to ask, so it is only told.
+      // A script has nobody to ask, so it only gets the information.
       if (asksSize && !resize && context.io.stdin.isTTY)
         return { value: job, lines: [...otherwise, context.say("cli.job-resize")], code: 1 };
       if (asksSize) context.io.stderr.write(`${otherwise.join(" ")}\n`);

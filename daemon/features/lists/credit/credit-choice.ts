@@ -60,7 +60,7 @@ export function choiceToStore(
   return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");
 }
 
-/** Returns the terms for the credit in a synchronised list. Offered credit lasts until the school year ends. */
+/** Returns the terms for the credit in a synchronised list. Offered credit is valid until the school year ends. */
 export function creditTermsOf({ accounting, clock, zone }: SiteTime, { options }: Source): CreditTerms {
   const origin = creditOrigins.find((each) => each === options["creditAs"]);
   if (origin === "offered")

@@ -36,7 +36,7 @@ const initialRetryMs = 15 * 60_000;
 const maxRetryMs = 24 * 60 * 60_000;
 /** By a wrong clock a new certificate is due at once, which must not become a stream of orders. */
 const minPauseMs = minuteMs;
-/** After this time an order's proofs are forgotten, and another box may take its place. */
+/** After this time an order's challenge responses are forgotten, and another box may take its place. */
 const maxOrderMs = 10 * minuteMs;
 const maxProofs = 1_000;
 

@@ -54,7 +54,10 @@ export interface AcmeOrderParts {
   readonly keyType: KeyType;
   /** The ACME account's private key in PEM. A different key means a different account. */
   readonly accountKey: string;
-  /** Publishes a proof at every box, since the server may ask any address of the name (RFC 8555 §8.3). */
+  /**
+   * Publishes a challenge response at every box, since the server may ask any address of the name (RFC 8555
+   * §8.3).
+   */
   readonly prove: (proof: AcmeProof) => Promise<void>;
   readonly reached: (step: AcmeStep) => void;
   readonly http: HttpClient;

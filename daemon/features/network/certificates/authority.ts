@@ -76,7 +76,7 @@ export interface BoxAuthority extends CertificateBundle, AuthorityCertificate {
 export const firstCertificateOf = (authority: BoxAuthority): string =>
   (authority.earlier.at(-1) ?? authority).chain;
 
-/** When a certificate of the authority was issued. Its start date does not tell, since it is backdated. */
+/** When a certificate of the authority was issued. Its start date does not show this, since it is backdated. */
 export const issuedAtOf = ({ until }: CertificateFacts): number => until - authorityValidityMs;
 
 /** Says whether the authority needs a new certificate: only a third of its validity is left. */

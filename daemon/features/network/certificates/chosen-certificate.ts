@@ -64,7 +64,7 @@ export class ChosenCertificate {
     });
   }
 
-  /** Brings the list of stopped computers up to date. */
+  /** Updates the list of stopped computers. */
   reviewComputers(): Promise<void> {
     return this.#reviewInTurn(() => this.#computers.review(this.valid.map(toOffered)));
   }
@@ -142,7 +142,8 @@ export class ChosenCertificate {
     if (chosenAt !== undefined) return isSame && !acme;
     // An upload from an earlier version must not end the renewals at this box, which nobody asked for.
     if (acme && !ofSite.acme) return false;
-    // Another box brought this certificate from an earlier version, so nobody was told whom it would stop here.
+    // Another box kept this certificate from an earlier version, so nobody was warned which computers it would
+    // stop here.
     const refusing = listRefusing(this.#computers.pins, ofSite.bundles.map(toOffered), clock.now());
     return refusing.every(({ stoppedAt }) => stoppedAt !== undefined);
   }

@@ -19,7 +19,7 @@ interface FileChoice {
   readonly zone: string;
 }
 
-/** Rows that are written before other requests get their turn. */
+/** Rows that are written before yielding to other requests. */
 const rowsPerBatch = 100;
 
 function buildSheet(list: List, language: Language): Sheet {

@@ -65,7 +65,7 @@ const serverProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
 /** Stands for all file servers, where a failure concerns the account or the box. */
 const everyServer = "*";
 
-/** A scan whose content a mail server keeps refusing is uploaded at each try, so the tries become rare. */
+/** A scan whose content a mail server keeps refusing is uploaded at each attempt, so the retries back off. */
 const refusedContent = { afterTries: 10, pauseMs: 15 * 60 * secondMs };
 
 type Failure = { readonly problem: ScanProblem; readonly response: string; readonly pauseMs?: number };

@@ -23,7 +23,7 @@ type Answer = Pick<HttpStream, "status" | "headers">;
 type Send = (name: string, request: HttpRequest) => Promise<Answer>;
 
 const timeoutMs = 20_000;
-/** The slowest line for which an upload waits: 400 kbit/s. */
+/** The slowest connection for which an upload waits: 400 kbit/s. */
 const minBytesPerMs = 50;
 /** After so many files of one name, the scan's id takes the number's place: some copiers name all scans alike. */
 const maxNumberedFiles = 20;

@@ -152,7 +152,7 @@ async function recognize(
 /** Makes one PDF of PDF, TIFF and JPEG files. Throws if one of them cannot be copied without loss. */
 export function joinScanFiles(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {
   const bytes = estimateScanWork(files.reduce((sum, { length }) => sum + length, 0));
-  // The copier waits for its answer, and the time that it allows also runs before the turn.
+  // The copier waits for its answer, and the time that it allows also runs while the scan is queued.
   return memoryQueue.run({ bytes, urgency: "printer", signal }, (turn) => joinInSandbox(files, turn));
 }
 

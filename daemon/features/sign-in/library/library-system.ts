@@ -1,4 +1,4 @@
-// Asks the library system about a patron, and brings the patron's account up to date with its answer.
+// Asks the library system about a patron, and updates the patron's account from its answer.
 
 import type { Accounting } from "#accounting.ts";
 import { type Config, parseLibraryUrl, sipFieldPattern } from "#config/index.ts";

@@ -61,7 +61,7 @@ export class MetadataRefresh {
     return running;
   }
 
-  /** Reads the metadata because a message has an unknown key. Returns the provider if that brought other keys. */
+  /** Reads the metadata because a message has an unknown key. Returns the provider if that gave other keys. */
   async findNewKeys(provider: IdentityProvider): Promise<IdentityProvider | undefined> {
     const { accounting, clock } = this.#parts;
     const { name, metadataAddress } = provider;

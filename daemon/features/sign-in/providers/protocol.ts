@@ -90,7 +90,7 @@ export interface EndedSessions {
   readonly tickets: readonly string[];
   /** The account whose sessions have all ended. Only a signed message can say so. */
   readonly account?: string;
-  /** Set if the message names nobody, and means whoever is signed in with the browser that brings it. */
+  /** Set if the message names nobody, and means whoever is signed in with the browser that delivers it. */
   readonly endsOwnSession?: true;
   /** Set if the message answers a sign-out that began here: how that went. */
   readonly answered?: { readonly outcome: "done" | "unsigned" | "refused"; readonly isTrial: boolean };

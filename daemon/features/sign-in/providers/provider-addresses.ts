@@ -1,4 +1,4 @@
-// Lists the addresses that the box itself requests for a sign-in service, as far as its settings tell.
+// Lists the addresses that the box itself requests for a sign-in service, as far as its settings show them.
 import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { isGoogleSignIn } from "#domain/access/provider-fence.ts";
 

@@ -45,7 +45,7 @@ export interface ReceivedAnswer extends SignInCallback {
   readonly provider: ProviderName;
   /** Public address of the boxes, such as https://print.school.example. */
   readonly origin: string;
-  /** The hash of a token held by the browser that brought the identity provider's response to the box. */
+  /** The hash of a token held by the browser that delivered the identity provider's response to the box. */
   readonly proof: string;
 }
 
@@ -156,7 +156,7 @@ export class ProviderSignIn {
 
   /**
    * Returns the user who completed a sign-in at an identity provider. The browser must present both `token`
-   * and `proof`. `token` shows that this browser started the sign-in, and `proof` shows that it also brought
+   * and `proof`. `token` shows that this browser started the sign-in, and `proof` shows that it also delivered
    * back the provider's response.
    */
   async entryOf(
@@ -214,7 +214,7 @@ export class ProviderSignIn {
 
   /**
    * Handles a provider's sign-out message by ending the matching sessions. Returns undefined if it is not
-   * such a message. `browserSession` is the session token of the browser that brought it.
+   * such a message. `browserSession` is the session token of the browser that delivered it.
    */
   async endByProvider(
     name: ProviderName,
@@ -374,7 +374,7 @@ export class ProviderSignIn {
     };
   }
 
-  /** Keeps the reason of a failure for the administrator who made the trial. Nobody else is told it. */
+  /** Keeps the reason of a failure for the administrator who made the trial. Nobody else sees it. */
   async #recordFailedTrial(
     { name }: IdentityProvider,
     { id, purpose }: SignInState,

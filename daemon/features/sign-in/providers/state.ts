@@ -5,7 +5,7 @@ import { providerSignInTimeoutMs } from "#domain/access/identity-provider.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 
-/** Where the sign-in started. A "trial" is a test, and a "proof" confirms who uses an open session. */
+/** Where the sign-in started. A "trial" is a test, and a "proof" re-authenticates an open session. */
 export type SignInPurpose = "portal" | "admin" | "trial" | "proof";
 
 export interface SignInState {

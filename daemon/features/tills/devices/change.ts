@@ -24,7 +24,7 @@ export interface Change {
   /** What came back in coins. */
   readonly returned: Money;
   readonly voucher?: { readonly code: string; readonly amount: Money };
-  /** False if a part stays credit, or a device has not told what it took or gave. */
+  /** False if a part stays credit, or a device has not reported what it took or gave. */
   readonly isWhole: boolean;
 }
 

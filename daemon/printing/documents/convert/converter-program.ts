@@ -27,7 +27,7 @@ const maxOpenFiles = 256;
 /** A shell reports a signal as this exit code plus the signal's number. */
 const firstSignalCode = 128;
 
-/** Programs end with the same exit code whatever went wrong, so only their words tell. */
+/** Programs end with the same exit code whatever went wrong, so only their messages show the cause. */
 const complaints = {
   time: new RegExp(`Fatal exception: Signal ${constants.signals.SIGXCPU}\\b`),
   memory:

@@ -77,7 +77,7 @@ export class SnmpAgent {
     return this.#hasResponded ? this.#query(readSnmpIdentity, statusTimeoutMs, signal) : undefined;
   }
 
-  /** Says whether the printer has colour; undefined if the agent does not tell. */
+  /** Says whether the printer has colour; undefined if the agent does not report it. */
   async hasColor(signal: AbortSignal): Promise<boolean | undefined> {
     return (await this.#query(readInks, statusTimeoutMs, signal))?.hasColor;
   }

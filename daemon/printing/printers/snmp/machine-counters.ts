@@ -9,7 +9,7 @@ import type { CopierMaker, CounterOids, CounterSource, MakerCounter } from "./ma
 import { findMakerByObjectId } from "./makers/registry.ts";
 import { mibColumns, readPaperSizes } from "./mib.ts";
 
-/** A counter that the machine does not tell is absent, never 0. */
+/** A counter that the machine does not report is absent, never 0. */
 export type MachineCounters = Readonly<Partial<Record<MakerCounter, number>>>;
 
 export async function readReportedMaker(line: SnmpConnection): Promise<CopierMaker> {

@@ -151,7 +151,7 @@ export async function readInventory(line: SnmpConnection): Promise<SnmpInventory
 
 export interface Inks {
   readonly supplies: readonly Supply[];
-  /** Undefined if the agent does not tell, or contradicts itself. */
+  /** Undefined if the agent does not report it, or contradicts itself. */
   readonly hasColor: boolean | undefined;
 }
 

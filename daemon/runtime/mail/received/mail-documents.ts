@@ -67,7 +67,7 @@ export async function findMailDocuments(mail: SplitMail): Promise<MailContents |
   const search: Search = { budget, bytesLeft: maxInnerBytes, files: [], unread: [], logos: 0 };
   await searchParts(search, parts, 0);
   const { files, unread, logos } = search;
-  // A picture that only its name marks as a logo is wanted if the mail brings nothing else.
+  // A picture that only its name marks as a logo is wanted if the mail contains nothing else.
   const wanted = files.every(isNamedLogo) ? files : files.filter((file) => !isNamedLogo(file));
   return {
     documents: wanted.map((file) => ({ title: titleOf(file), declared: file.type, content: file.content })),

@@ -29,7 +29,7 @@ interface TriedMail {
 /** How long a mail is handled alone before the next one begins. Mails that are quicker keep their order. */
 const headStartMs = 250;
 const maxRunningMails = 50;
-/** After this long a round begins no further mail, so that mails which arrived since get their turn. */
+/** After this long a round begins no further mail, so that mails which arrived since are not starved. */
 const roundMs = 20_000;
 /** How long a round waits for slow mails. The next round marks those that take longer. */
 const lastWaitMs = 12_000;
@@ -87,7 +87,7 @@ export class MailboxBacklog {
   async #begin(client: Mailbox, key: string, uid: string, handle: FetchedMailHandler): Promise<void> {
     const now = this.#clock.monotonic();
     const firstAt = this.#tried.get(key)?.firstAt ?? now;
-    // Record the try first, so that a mail at which the connection breaks is not first in the next round.
+    // Record the attempt first, so that a mail at which the connection breaks is not first in the next round.
     const tried: TriedMail = { firstAt, nextAt: now + Math.min(longestPauseMs, (now - firstAt) / 2) };
     this.#tried.set(key, tried);
     const fetched = await this.#fetch(client, uid).catch((error: unknown) => {

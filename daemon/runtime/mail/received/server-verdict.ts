@@ -66,7 +66,7 @@ function findVerdict(values: readonly string[], service: string): Verdict | unde
     const verdict = parseVerdict(value);
     if (!verdict) return undefined;
     if ((verdict.server ?? microsoftServer) === name) return verdict;
-    // Microsoft's verdicts without a name can be told from the sender's only by being the first.
+    // Microsoft's verdicts without a name can be distinguished from the sender's only by being the first.
     if (name === microsoftServer) return undefined;
   }
   return undefined;

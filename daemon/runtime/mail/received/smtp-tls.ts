@@ -5,7 +5,8 @@ import { chooseContext, type HandshakeParts } from "#runtime/network/tls.ts";
 
 /** Serves both STARTTLS and, for a server with the option `secure`, TLS from the first byte. */
 export function useCertificates(server: SMTPServer, parts: HandshakeParts): void {
-  // The library reads its default context in the same turn, so no other connection can change it in between.
+  // The library reads its default context in the same turn of the event loop, so no other connection can change
+  // it in between.
   const withContext = (socket: Socket, startTls: () => void): void =>
     chooseContext(socket, parts, (context) => {
       server.secureContext.set("*", context);

@@ -109,7 +109,7 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
 /** Cards that a desk or a list gives to a person within this time count as their first ones. */
 const firstCardsMs = 60 * 60_000;
 
-/** A person is told of every card but the first ones that the staff hand to them. */
+/** A person is notified of every card but the first ones that the staff hand to them. */
 const isCardNews = (view: View, { login, cards }: User, { by }: Command<"add-card">): boolean =>
   (by.kind === "user" && by.name === login) ||
   cards.some((card) => (view.get(keys.card(card))?.addedAt ?? 0) < view.at - firstCardsMs);

@@ -64,7 +64,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/levels": "none",
   "/q/config": "none",
   "/q/logo": "none",
-  // The routes of the settings ask for the proof, since they also change local settings.
+  // The routes of the settings ask for re-authentication, since they also change local settings.
   "/q/settings/": "none",
   "/k/settings/": "none",
   // A new secret also changes its placeholder in the record that owns it.

@@ -207,7 +207,7 @@ function checkUserChange(
     : undefined;
 }
 
-/** The Windows name `SCHOOL\boss` would bring its holder the documents of whoever has the login `boss`. */
+/** The Windows name `SCHOOL\boss` would give its holder the documents of whoever has the login `boss`. */
 function takesProtectedLogin(
   view: RightsView,
   operator: LimitedOperator,

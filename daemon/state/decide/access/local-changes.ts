@@ -101,7 +101,7 @@ function findThing(command: Command, view: View): NamedThing | undefined {
 const keyOf = ({ kind, name }: NamedThing): Key =>
   kind === "group" || kind === "activity" ? keys.unit(kind, name) : `/q/${kind}/${name}`;
 
-/** Records whose a new thing is, since it has no printers or people yet that would tell. */
+/** Records who owns a new thing, since it has no printers or people yet from which its owner would follow. */
 function markNewRecords({ view, reach: within }: LocalContext): Refusal | undefined {
   const listNew = <P extends Prefix>(prefix: P) =>
     listChanges(view, prefix).flatMap(({ before, after }) => (after && !before ? [after] : []));

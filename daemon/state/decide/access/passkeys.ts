@@ -18,7 +18,7 @@ import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
 
 export interface PasskeyCommands {
-  /** `recovery` is stored only if the user has no recovery code left, which `tookRecovery` tells. */
+  /** `recovery` is stored only if the user has no recovery code left, which `tookRecovery` reports. */
   "add-passkey": {
     input: { user: UserId; passkey: Omit<Passkey, "addedAt" | "usedAt">; recovery: readonly string[] };
     answer: { tookRecovery: boolean };

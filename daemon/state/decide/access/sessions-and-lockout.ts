@@ -158,7 +158,7 @@ export function countFailedAttempt(command: Command<"count-wrong-try">, view: Vi
   return done;
 }
 
-/** A successful attempt that a box reports after an outage clears only the wrong ones before it. */
+/** A successful sign-in that is reported late, after an outage, clears only the failures that preceded it. */
 export function forgiveAttempts(command: Command<"forgive-tries">, view: View): Done {
   const key = keys.lock(command.subject);
   const lock = view.get(key);

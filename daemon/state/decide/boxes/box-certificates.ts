@@ -2,7 +2,7 @@
 // revoked.
 import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
 
-/** A certificate lasts a year and is renewed once in that time, or more often if a response gets lost. */
+/** A certificate is valid for a year and is renewed once in that time, or more often if a response gets lost. */
 export const maxSerials = 32;
 
 /** Returns what a box's list of revoked certificates becomes when all its present ones are revoked too. */

@@ -59,8 +59,8 @@ export interface SettingsCommands {
     answer: Done;
   };
   /**
-   * A box says how it stands. `brought` are the values that it had before its first report, `file` is all that
-   * its --config file sets, and `revision` also counts the changes of its local settings.
+   * A box reports the state of its settings. `brought` are the values that it had before its first report,
+   * `file` is all that its --config file sets, and `revision` also counts the changes of its local settings.
    */
   "report-settings": {
     input: {
@@ -69,7 +69,7 @@ export interface SettingsCommands {
       revision: number;
       brought?: readonly ReportedSetting[];
       file?: readonly ReportedSetting[];
-      /** The values that it brought and that the site's have replaced. */
+      /** Its own earlier values that the site's values have replaced. */
       dropped?: readonly string[];
     };
     answer: Done;

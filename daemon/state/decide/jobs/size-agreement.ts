@@ -19,7 +19,7 @@ interface PrintAtPrinter {
   readonly prices: UserPrices;
 }
 
-/** Returns the fields of a quote that tell of changed sizes. A tracked queue holds no job back for them. */
+/** Returns the fields of a quote that describe changed sizes. A tracked queue holds no job back for them. */
 export function toSizeFields(
   view: KeyReader,
   { facts, format, queue }: WayRequest,

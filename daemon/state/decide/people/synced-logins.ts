@@ -1,5 +1,6 @@
 // Assigns the logins of a user who comes from a source: their own, their former ones, and their aliases. An alias
-// is a further name that the source gives, such as a second mail address. It lasts as long as the source gives it.
+// is a further name that the source gives, such as a second mail address. It is kept as long as the source
+// supplies it.
 import type { SourceName } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { keys } from "#state/storage/keys.ts";

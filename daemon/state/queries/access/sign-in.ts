@@ -44,7 +44,7 @@ export interface SignInQueries {
   /** The browser sessions that were opened by signing in at an identity provider. */
   "provider-sessions": { input: { provider: ProviderName }; answer: readonly BrowserSession[] };
   lock: { input: { subject: string }; answer: Lock | undefined };
-  /** What failed attempts have locked at the moment, the lock that lasts longest first. */
+  /** The current lockouts from failed attempts, the one that ends last first. */
   locks: { input: object; answer: readonly CurrentLock[] };
   "second-factor": { input: { user: UserId }; answer: SecondFactor | undefined };
   /** Identity providers, sorted by name. */

@@ -17,7 +17,7 @@ test("without re-authentication a browser moves at most 50, and a transfer count
     );
 });
 
-test("giving access, control or unlimited printing asks for the proof before any approval", () => {
+test("giving access, control or unlimited printing asks for re-authentication before any approval", () => {
   for (const effect of [{ givesAccess: true }, { givesControl: true }, { unlimited: true }] as const) {
     assert.deepEqual(
       checkSafeguards({ lacksProof: true, amount: money(0) }, [{}, effect]),

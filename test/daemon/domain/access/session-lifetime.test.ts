@@ -20,7 +20,7 @@ test("a session ends after twelve idle hours or thirty days, also when the clock
   assert.equal(isSessionExpired(session, -12 * hourMs), true);
 });
 
-test("a browser that showed a slip may choose a password for an hour, while the slip lasts", () => {
+test("a browser that showed a slip may choose a password for an hour, while the slip is valid", () => {
   for (const [endsAt, now, isAllowed] of [
     [dayMs, hourMs - 1, true],
     [dayMs, hourMs, false],

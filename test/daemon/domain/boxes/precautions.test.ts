@@ -17,7 +17,7 @@ const main = at("north", "main", { role: "voter" });
 const propose = (boxes: readonly PlacedBox[], more: Partial<PrecautionFacts> = {}) =>
   proposePrecautions({ boxes, lacksPlan: true, lacksProof: true, declined: [], ...more });
 
-test("a second box brings the proposal of copies, a plan and a proof, but no second voter", () => {
+test("a second box makes the console propose copies, a cut plan and a recovery secret, but no second voter", () => {
   assert.equal(propose([main]), undefined);
   assert.deepEqual(propose([main, at("north", "hall")])?.open, ["second-copy", "cut-plan", "recovery-proof"]);
 });
@@ -31,7 +31,7 @@ test("what is taken or declined is not proposed again, but a copy on a box that 
   ]);
 });
 
-test("only a lone voter needs a proof", () => {
+test("only a lone voter needs a recovery secret", () => {
   const voters = [main, ...["hall", "port"].map((name) => at("north", name, { role: "voter" }))];
   assert.deepEqual(propose(voters)?.open, ["second-copy", "cut-plan"]);
 });

@@ -213,7 +213,7 @@ test("a plotter gets nothing wider than the widest roll that is loaded", () => {
   });
 });
 
-test("a plotter that can be told so gets the paper of each page", () => {
+test("a plotter that accepts a size for each page gets the paper of each page", () => {
   const printer = printerWith(plotter, keyword("overrides-supported", "pages", "media-col"));
   const facts = documentOf([210, 297], banner, banner);
   const sentFor = (ticket: Ticket): readonly Attribute[] =>

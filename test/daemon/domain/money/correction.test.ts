@@ -26,7 +26,7 @@ test("lowering a balance takes own money first, then unexpired free credit, and 
     });
 });
 
-test("raising a balance restores own money first, then the free credit that lasts longest", () => {
+test("raising a balance restores own money first, then the free credit that expires last", () => {
   const [early, late] = [grant(20, "2026-12-01"), grant(50)];
   const account = { ...empty, corrected: { own: money(100), grants: [early, late] } };
   for (const [amount, grants, corrected] of [

@@ -46,7 +46,7 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
       await new Promise(setImmediate);
     }
   };
-  // The sessions are told of no printer, so nothing is released.
+  // The sessions are given no printer, so nothing is released.
   const admit = (login: string) => {
     const { printer: _, ...withoutPrinter } = copier();
     return sessions.admit(

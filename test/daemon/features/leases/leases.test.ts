@@ -126,7 +126,7 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
 test("the invoice check for a lease without prices compares billed and counted pages, but claims no amount", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await must(it.socket, "DELETE /leases/hall");
-  // A printer that has not told its paper sizes may print A3.
+  // A printer that has not reported its paper sizes may print A3.
   it.box.world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/srv/copier" });
   await quoin(it, "lease set hall --starts 2024-01-01 --ends 2028-12-31");
   const { stdout } = await quoin(it, `lease check hall ${days} --color 4210 --rent 450`);

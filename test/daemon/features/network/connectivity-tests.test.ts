@@ -72,7 +72,7 @@ test("the NTP check fails for a server whose time the machine would not take", a
   assert.equal(await check({}, applianceTimeService), "time-port");
 });
 
-test("chrony without a source is told from a server that refuses, and half of the root delay counts", () => {
+test("chrony without a source is distinguished from a server that refuses, and half of the root delay counts", () => {
   const now = Date.UTC(2030, 0);
   const request = buildNtpRequest(now);
   const parse = (header: string) => {

@@ -115,7 +115,7 @@ test("a new static IP address is rolled back after 90 seconds unless it is confi
   );
 });
 
-test("unconfirmed network changes roll back to the original settings, even after two tries or a restart", async (t) => {
+test("unconfirmed network changes roll back to the original settings, even after two attempts or a restart", async (t) => {
   const { open, link } = await setUpAppliance(t);
   const network = await open();
   await network.apply({ ...automatic, nameServers: ["192.0.2.53"] });

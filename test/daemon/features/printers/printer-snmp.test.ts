@@ -47,7 +47,7 @@ test("a printer's SNMPv3 user is set with passwords from stdin, shown without th
     );
 });
 
-test("SNMP passwords never reach the store in clear, and a rejected login is reported with advice", async () => {
+test("SNMP passwords never reach the store unencrypted, and a rejected login is reported with advice", async () => {
   await using it = await startFurnishedApi();
   const body = {
     uri: "folder:/srv/hall",

@@ -193,7 +193,7 @@ test("last pages that were made in his session are neither joined to hers nor gi
   );
 });
 
-test("a subject's count is told from a date", () => {
+test("a subject's count is distinguished from a date", () => {
   for (const subject of ["[2/3]Scan", "Scan (part 2 of 3) ready", "Scan 02/03", "2/3 Scan"])
     assert.equal(readMailSplit("", subject)?.number, 2, subject);
   for (const subject of ["Scan 2026/02/03", "02/03/2026", "Scan (4/3)", "Scan [1/1]"])

@@ -163,7 +163,7 @@ function knownTo(...users: User[]): TryOrigin {
   return { at: "sign-in-page", address: "10.0.0.1", known: cookies.get("known") };
 }
 
-test("a stranger cannot lock a user out of a known browser, which has five tries of its own", async () => {
+test("a stranger cannot lock a user out of a known browser, which has five attempts of its own", async () => {
   const { state, signIn, ann } = setUp();
   const bob = state.add({ login: "bob", password: passwordHash });
   const tryAs = async (password: string, origin: TryOrigin): Promise<string> =>
@@ -188,7 +188,7 @@ test("a print client's successful sign-in does not reset the count of failed att
   assert.equal(state.tries(`user.${ann.id}`), 1);
 });
 
-test("2,000 unknown logins use only 256 lockout records, and the next login still gets five tries", async () => {
+test("2,000 unknown logins use only 256 lockout records, and the next login still gets five attempts", async () => {
   const { state, signIn, ann, restarted } = setUp();
   for (let n = 0; n < 2_000; n++) await signIn.byPassword(`made-up-${n}`, "x", from(`10.1.${n % 250}.1`));
   assert.ok(state.locks.size <= 256);

@@ -105,7 +105,7 @@ test("a directory password works in the portal and for printing, but a local pas
   assert.deepEqual(directory.asked, [], "a PIN is not shown to a directory, nor a mistyped one");
 });
 
-test("during a directory outage a cached password works for a week, and failed tries cause no lockout", async (t) => {
+test("during a directory outage a cached password works for a week, and failed attempts cause no lockout", async (t) => {
   const { clock, state, directory, start, data } = await setUp(t);
   state.add({ login: "amelie" });
   state.add({ login: "bruno" });

@@ -54,7 +54,7 @@ for (const name of Object.keys(accentedNames) as (keyof typeof accentedNames)[])
     assert.match(await enter(beyondLatin1.barcode, beyondLatin1.pin), /ucja/i);
   });
 
-  test(`${name}: blocked, lost and expired cards are refused as far as the system tells`, async (t) => {
+  test(`${name}: blocked, lost and expired cards are refused as far as the system reports them`, async (t) => {
     const { system, enter, set, library, ordinary, blocked, expired, lost } = await setUp(t, name);
     const { card } = await library.test(ordinary);
     assert.partialDeepStrictEqual(card, { expires: system.expiryField && ordinary.expiry, blocks: [] });

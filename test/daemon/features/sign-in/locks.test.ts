@@ -119,7 +119,7 @@ test("a common password is refused from its owner and from an administrator, and
   assert.equal((await signIn(it, "ann", password)).status, 200);
 });
 
-test("while the cluster has older boxes, sign-in lockouts are stored in the old format, with only the failed tries", async () => {
+test("while the cluster has older boxes, sign-in lockouts are stored in the old format, with only the failed attempts", async () => {
   await using it = await startWithLimits();
   const { world } = it.box;
   await signInBrowser(it, "ann");

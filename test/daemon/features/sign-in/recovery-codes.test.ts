@@ -98,7 +98,7 @@ test("five wrong recovery codes lock the address for a quarter of an hour", asyn
   assert.equal(await site.recover(code), "boss");
 });
 
-test("a stick's code changes nothing until it is typed, lasts an hour, and is read only once", async () => {
+test("a stick's code changes nothing until it is typed, is valid for an hour, and is read only once", async () => {
   await using site = await startSite();
   const plug = (code: string) => site.plugStick(`recovery: { login: boss, code: ${code} }`);
   assert.match(await plug("six black swans sleep"), /switched off/);

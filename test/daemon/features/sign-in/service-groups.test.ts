@@ -1,4 +1,4 @@
-// Tests the groups and the department that a sign-in brings, and the fence of its domain.
+// Tests the groups and the department that a sign-in supplies, and the fence of its domain.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { ProviderName, SourceName, UserId } from "#domain/ids.ts";

@@ -169,7 +169,7 @@ test("the voucher for what a hopper lacks takes nothing of a phone's credit", as
   assert.partialDeepStrictEqual(running().terminal.screen(), { ending: { kept: 10_000 } });
 });
 
-test("reverted bank card payments bring no change out of a phone's credit", async (t) => {
+test("reverted bank card payments pay no change out of a phone's credit", async (t) => {
   const box = await startWalkUp(t);
   const { shows, press, running, machine, reader } = box;
   running().point.admit(await payByPhone(box, 20));

@@ -174,7 +174,7 @@ test("a right that a site sets changes nothing at other printers", async () => {
   await asNorth("PUT rights/6B", { printer: "hall", ticks: { fax: "never" } });
 });
 
-test("a site's rules leave the others in their places, and tell nothing of strangers", async () => {
+test("a site's rules leave the others in their places, and reveal nothing about strangers", async () => {
   const action = { do: "two-sided" };
   const own = { id: "own", when: { printers: ["hall"] }, action };
   await asOwner("PUT rules", { rules: [own, { id: "sam", when: { logins: ["southern-sam"] }, action }] });

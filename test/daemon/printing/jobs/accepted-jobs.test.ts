@@ -240,7 +240,7 @@ for (const [mode, prints] of [
   });
 }
 
-test("on a direct-print queue, a job whose document analysis succeeds on the second try prints automatically", async () => {
+test("on a direct-print queue, a job whose document analysis succeeds on the second attempt prints automatically", async () => {
   const { begin, job, live, still, clock } = createArrivalsFixture(
     "direct",
     [onePagePrinted],

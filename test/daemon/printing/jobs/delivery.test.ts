@@ -89,7 +89,7 @@ test("a print attempt is saved to disk before the driver runs, and the printer's
   assert.deepEqual(await delivering, done);
 });
 
-test("a second job for a busy printer is reported as waiting, and recorded as sending only when its turn comes", async () => {
+test("a second job for a busy printer is reported as waiting, and recorded as sending only when it leaves the queue", async () => {
   const { steps, deliver, nth, delivery } = setUp();
   const first = deliver("a");
   const following = createRecordingWatcher();

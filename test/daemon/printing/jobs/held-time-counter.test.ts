@@ -22,7 +22,7 @@ async function createBox(t: TestContext) {
   const now = (): number => clock.now() + stepMs;
   const box = {
     job: undefined as Job | undefined,
-    /** The ends that the owner was told. */
+    /** The expiry times that the owner was told. */
     warnings: [] as number[],
     now,
     send: (): void => void (box.job = buildSpoolJob({ createdAt: now() })),

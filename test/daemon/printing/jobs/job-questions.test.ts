@@ -1,4 +1,5 @@
-// Tests the questions of jobs that print without a card: who is asked, how long a job waits, and what is told.
+// Tests the questions of jobs that print without a card: who is asked, how long a job waits, and what the owner
+// is told.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";

@@ -1,4 +1,4 @@
-// Tests that a sender who sends next to nothing is dropped, and that a slow line is not.
+// Tests that a sender who sends next to nothing is dropped, and that a slow connection is not.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
@@ -26,7 +26,7 @@ function countChunksTaken(bytes: number, everyMs: number): number {
   return 1000;
 }
 
-test("a trickle is dropped after a minute despite a fast start, and a slow line never", () => {
+test("a trickle is dropped after a minute despite a fast start, and a slow connection never", () => {
   assert.equal(countChunksTaken(1, 5_000), 12);
   assert.equal(countChunksTaken(1_000_000, 31_000), 0);
   assert.equal(countChunksTaken(15_000, 25_000), 1000);

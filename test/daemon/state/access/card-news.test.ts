@@ -1,10 +1,10 @@
-// Tests which new cards their owner is told of.
+// Tests which new cards their owner is notified of.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { keys } from "#state/storage/keys.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 
-test("a person is not told of their first cards from the desk, but of one that is added later", () => {
+test("a person is not notified of their first cards from the desk, but of one that is added later", () => {
   const world = createSchool();
   const add = (ends: string) =>
     world.must({ name: "add-card", by: operator, user: amelie, index: ends.repeat(16), ends });
@@ -18,7 +18,7 @@ test("a person is not told of their first cards from the desk, but of one that i
   );
 });
 
-test("a card that replaces the others ends them at once, and its owner is told", () => {
+test("a card that replaces the others ends them at once, and its owner is notified", () => {
   const world = createSchool();
   const add = (ends: string, how: { replace?: true } = {}) =>
     world.must({ name: "add-card", by: operator, user: amelie, index: ends.repeat(16), ends, ...how });

@@ -174,7 +174,7 @@ test("a group is flagged as unable to print only if no member can, and its subgr
   assert.deepEqual(blocked([sixth]), ["Élèves credit", "* credit"]);
 });
 
-test("people whom no setting tells apart share one decision, and other work has a turn between two decisions", () => {
+test("people whom no setting tells apart share one decision, and other work runs between two decisions", () => {
   const cohorts = Array.from({ length: 40 }, (_, n) => cohort(2, [`course ${n}`, n % 2 ? "6e" : "Club"]));
   const site = new SampleSite(buildSchool({ cohorts, quotas: [quota("6e", 5), quota("Club", 9)] }));
   let decisions = 0;

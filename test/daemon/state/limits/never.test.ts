@@ -1,4 +1,4 @@
-// Tests the right `never`: it wins over every yes at every door, and clients that know only yes and no keep it.
+// Tests the right `never`: it overrides every yes on every path, and clients that know only yes and no preserve it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierName, JobId, OrderId } from "#domain/ids.ts";

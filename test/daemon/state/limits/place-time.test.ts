@@ -78,7 +78,7 @@ for (const [name, isUsed, terms, renewals] of [
     assert.deepEqual(listRenewals(world, 366, dayMs), renewals);
   });
 
-test("changing calendar, zone and site back and forth brings no pages and no money", () => {
+test("changing calendar, zone and site back and forth grants no pages and no money", () => {
   const world = createPupil("term");
   world.must({
     name: "set-grant-plan",

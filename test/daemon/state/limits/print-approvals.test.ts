@@ -1,4 +1,4 @@
-// Tests the rule that asks somebody else: who may answer, what a yes holds for, and who is told.
+// Tests the rule that asks somebody else: who may answer, what a yes holds for, and who is notified.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, OrderId, PriceName, UserId } from "#domain/ids.ts";

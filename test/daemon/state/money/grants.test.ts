@@ -176,7 +176,7 @@ test("a group's members get their monthly free credit once, and the unspent part
   checkBooks(world);
 });
 
-test("recurring free credit that is set to accumulate lasts until the school year ends", () => {
+test("recurring free credit that is set to accumulate is valid until the school year ends", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris, adds: true } as const;

@@ -1,4 +1,4 @@
-// Tests a box that a token brings back: the payments in its journal wait, and each is decided once.
+// Tests a box that rejoins with a token: the payments in its journal wait, and each is decided once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";

@@ -26,7 +26,7 @@ function createSite(domains: Domains = "any") {
     add: (login: string, displayName = login, more: Pick<User, "windowsNames" | "kind"> = {}): UserId =>
       world.must({ name: "add-user", by, user: login as UserId, login, displayName, limited: true, ...more })
         .id,
-    /** Returns the function that brings a person from the new source. */
+    /** Returns the function that imports a person from the new source. */
     addSource(name: string, domains: readonly string[] = []) {
       const source = name as SourceName;
       world.must({ name: "set-source", by, source: { name: source, kind: "cloud", domains } });

@@ -20,7 +20,7 @@ import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
 import { needs } from "#test/setup/tools.ts";
 
-test("a lost ledger is mended from the other box, unless both are damaged alike", {
+test("a lost ledger is repaired from the other box, unless both are damaged alike", {
   skip: needs("etcd"),
 }, async (t) => {
   await using site = await Site.start({ boxes: 2, links: proxyLinks() });

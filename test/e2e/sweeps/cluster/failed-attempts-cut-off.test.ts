@@ -1,4 +1,4 @@
-// Tests the limits on failed attempts at a real box whose line to its cluster is cut, and after the line is back.
+// Tests the limits on failed attempts at a real box that is cut off from its cluster, and after it reconnects.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";

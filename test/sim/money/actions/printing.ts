@@ -1,4 +1,4 @@
-// Simulated prints, and changes of their prices. The auditor is told of all paper as it comes out.
+// Simulated prints, and changes of their prices. The auditor is notified of all paper as it comes out.
 import { defined } from "#domain/defined.ts";
 import type { JobId, ReservationId } from "#domain/ids.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";

@@ -1,4 +1,4 @@
-// The warnings at the foot of a card, with the buttons that mend them.
+// The warnings at the foot of a card, with the buttons that fix them.
 import { IconAlertTriangle, IconBan } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";

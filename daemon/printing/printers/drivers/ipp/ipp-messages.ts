@@ -146,7 +146,7 @@ export const buildCapabilitiesRequest = (requester: Requester): Message =>
   buildRequest(operations.getPrinterAttributes, requester, {
     operation: requestedAttributes(...capabilityAttributes),
   });
-/** Builds the Get-Printer-Attributes request for all that a printer tells. */
+/** Builds the Get-Printer-Attributes request for all that a printer reports. */
 export const buildFullRequest = (requester: Requester): Message =>
   buildRequest(operations.getPrinterAttributes, requester, { operation: requestedAttributes("all") });
 /** Builds the Get-Printer-Attributes request for what a printer can do with one format. */

@@ -1,4 +1,4 @@
-// Reads the lifetime counters that some printers tell over IPP (PWG 5100.22). Pure.
+// Reads the lifetime counters that some printers report over IPP (PWG 5100.22). Pure.
 import { defined } from "#domain/defined.ts";
 import { ippMeterSource, type MeterValues } from "#domain/printers/meter-reading.ts";
 import { collectionsOf, numberOf, textOf } from "#ipp-protocol/build.ts";

@@ -2,7 +2,7 @@
 import type { PjlEntries } from "./pjl-messages.ts";
 
 export interface PjlColor {
-  /** Undefined if the variables do not tell. A colour printer need not list any of them. */
+  /** Undefined if the variables do not show it. A colour printer need not list any of them. */
   readonly hasColor: boolean | undefined;
   /** Whether `grayCommands` make a colour document come out grey. */
   readonly rendersGray: boolean;

@@ -32,7 +32,7 @@ export type Connect = (signal: AbortSignal) => Promise<PrinterStream>;
 export class RawPrinterPort {
   readonly #connect: Connect;
   readonly clock: Clock;
-  /** True if a second connection is refused while one is open. Other printers make it wait for its turn. */
+  /** True if a second connection is refused while one is open. Other printers make it wait. */
   readonly isSole: boolean;
   /** The capabilities assumed until the printer reports its own. */
   assumed = defaultPjlAbilities;

@@ -1,4 +1,4 @@
-// Tests that sources bring what Windows calls their people.
+// Tests that sources supply what Windows calls their people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createScimMapper } from "#features/directories/scim/scim-mapping.ts";

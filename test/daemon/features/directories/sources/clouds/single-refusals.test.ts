@@ -58,7 +58,7 @@ test("a missing person about whom Microsoft refuses to answer stays, and others 
 });
 
 for (const preset of ["entra", "google"] as const)
-  test(`${preset}: a person stays while the second look at their chosen group is refused`, {
+  test(`${preset}: a person stays while the second lookup of their chosen group is refused`, {
     skip,
   }, async (t) => {
     const { tenant, configure, read, logins, refuse, listProblems } = await setUpRefusals(t, preset);

@@ -109,7 +109,7 @@ function buildCompoundFile(...names: readonly string[]): HeldDocument {
   return hold(bytes);
 }
 
-test("an Office file under rights management is told from one with a password", () => {
+test("an Office file under rights management is distinguished from one with a password", () => {
   const detect = (...names: string[]) => detectOfficeProtection(buildCompoundFile(...names));
   assert.equal(detect("WordDocument", "\tDRMContent"), "document-protected");
   assert.equal(detect("EncryptedPackage", "DRMEncryptedDataSpace"), "document-protected");
