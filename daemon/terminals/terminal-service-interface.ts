@@ -103,13 +103,13 @@ export interface TerminalService {
     },
   ): Promise<Refusal | Pick<RunningRelease, "done" | "follow" | "leave" | "stop">>;
   /**
-   * Unlocks a job, provided that `lasts` says that the user is still signed in. Failed attempts are counted.
+   * Unlocks a job, provided that `isSignedIn` says that the user is still signed in. Failed attempts are counted.
    */
   unlock(
     job: JobId,
     secret: string,
     by: Actor,
-    lasts: () => boolean,
+    isSignedIn: () => boolean,
   ): Promise<{ readonly done: true } | Refusal>;
   /** Records a refusal that the terminal itself showed, without attempting a release. Never rejects. */
   refused(

@@ -28,14 +28,14 @@ import type { PlainSenders } from "./plain-senders.ts";
 interface JobLocks {
   of(job: Job): Lock | undefined;
   /**
-   * Unlocks a job with its password. `lasts` tells whether the user who typed the password is still signed
+   * Unlocks a job with its password. `isSignedIn` tells whether the user who typed the password is still signed
    * in.
    */
   unlock(
     job: JobId,
     secret: string,
     by: Actor,
-    lasts: () => boolean,
+    isSignedIn: () => boolean,
   ): Promise<{ readonly done: true } | Refusal>;
 }
 

@@ -203,7 +203,7 @@ export function createTerminalService({
       return isRefusal(changeOutcome) ? changeOutcome : releases.release(request);
     },
     refused: (request, refusal) => releases.refused(request, refusal),
-    unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
+    unlock: (job, secret, by, isSignedIn) => locks.unlock(job, secret, by, isSignedIn),
     deleteJob: (job, by) =>
       accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     kept: (user, terminal) => filterJobsForTerminal(accounting, kept.list(user), terminal),

@@ -377,12 +377,12 @@ export class MemoryService implements TerminalService {
     id: JobId,
     secret: string,
     by: Actor,
-    lasts: () => boolean,
+    isSignedIn: () => boolean,
   ): Promise<{ done: true } | Refusal> {
     const job = this.held.get(id);
     if (job?.pin !== undefined) {
       if (secret !== job.pin) return refuse("pin-wrong");
-      this.#open.set(id, lasts);
+      this.#open.set(id, isSignedIn);
       return { done: true };
     }
     const { password, ...open } = this.#locked.get(id) ?? assert.fail("it is not locked");

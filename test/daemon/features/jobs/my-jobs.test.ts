@@ -395,10 +395,10 @@ test("a job unlocked by PIN in the portal stays unlocked until the user signs ou
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Contract", userOf(it, "ann"));
-  let lasts = (): boolean => assert.fail("nothing was typed");
+  let isSignedIn = (): boolean => assert.fail("nothing was typed");
   Object.assign(it.box.deps.locks, {
     unlock: async (_job: unknown, _secret: unknown, _by: unknown, until: () => boolean) => {
-      lasts = until;
+      isSignedIn = until;
       return { done: true };
     },
   });
@@ -406,9 +406,9 @@ test("a job unlocked by PIN in the portal stays unlocked until the user signs ou
     (await requestApi(ann, "POST", `/api/v1/me/jobs/${job.id}/unlock`, { body: { secret: "2468" } })).status,
     200,
   );
-  assert.equal(lasts(), true);
+  assert.equal(isSignedIn(), true);
   assert.equal((await requestApi(ann, "DELETE", "/api/v1/session")).status, 200);
-  assert.equal(lasts(), false);
+  assert.equal(isSignedIn(), false);
 });
 
 test("only the owner sees a job's preview, and nobody does while the job is locked", async () => {
