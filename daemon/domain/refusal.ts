@@ -1,12 +1,14 @@
 // Refusals are expected rejections, returned as values and never thrown. `daemon/words/problems/refusals.ts` maps each
 // code to an IPP status, an HTTP status and a message. If several apply, the first check in
 // `daemon/state/decide/` wins.
+import type { extraRefusals } from "./code-list.ts";
 
 /**
  * All refusal codes, using IPP's names where they exist (RFC 8011, PWG 5100.x). Names in backticks below are
  * fields of the refusal's `with`.
  */
 export type RefusalCode =
+  | keyof typeof extraRefusals
   | "account-authorization-failed" // the user is not allowed to do this
   | "account-closed"
   | "account-info-needed" // the job has no owner yet

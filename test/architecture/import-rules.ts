@@ -2,6 +2,7 @@
 // plants a violation of each. A rule's comment is shown to the developer who breaks it, so it says what to do
 // instead.
 import type { ICruiseOptions, IForbiddenRuleType } from "dependency-cruiser";
+import { daemonLists, extraHomes, extraLists, extras } from "./extras.ts";
 
 const product = "^(daemon|cluster|devices|config)/";
 /** Makes a rule ignore `import type`. */
@@ -9,9 +10,20 @@ const valuesOnly = { dependencyTypesNot: ["type-only" as const] };
 /** Matches Node's built-in modules, whose names have no file extension. */
 const nodeCore = "^[^.]+$";
 
+const anyOf = (paths: readonly string[]): string => `^(${paths.join("|").replaceAll(".", "\\.")})$`;
+
+/** The parts of an extra that are as pure as daemon/domain, and those that are as pure as daemon/state. */
+const extraRuleFiles = "^daemon/features/([^/]+)/rules/";
+const extraStateFiles = "^daemon/features/([^/]+)/(decide/|queries/|records\\.ts$)";
+const extraCodeFiles = "^daemon/features/[^/]+/codes\\.ts$";
+const codeList = "^daemon/domain/code-list\\.ts$";
+const stateLists = "^daemon/state/(storage/record|decide/command|queries/query)-list\\.ts$";
+
 /** These files are pure, and so is everything that they import. */
 const pureFiles = [
   "^daemon/(domain|state)/",
+  extraRuleFiles,
+  extraStateFiles,
   "^daemon/ipp-protocol/(codec|encode|message)\\.ts$",
   "^daemon/lpd/codec\\.ts$",
   "^daemon/printing/printers/snmp/(codec|packet)\\.ts$",
@@ -19,10 +31,10 @@ const pureFiles = [
   "^daemon/terminals/session\\.ts$",
 ];
 
-/** The files that list all features: their services, routes, commands, and texts in each language. */
-export const featureLists = "^daemon/(features|contract|cli/index|words/en|words/fr)\\.ts$";
+export const featureLists = anyOf(daemonLists);
 
 const features = "^daemon/features/";
+const extraFiles = `^(?:${extraHomes.join("|")})/(${extras.join("|")})/`;
 const featureIndex = "^daemon/features/[^/]+/index\\.ts$";
 const routeFiles = "^daemon/features/[^/]+/routes(\\.ts$|/)";
 const handlerFiles = "^daemon/features/[^/]+/handlers(\\.ts$|/)";
@@ -33,13 +45,13 @@ const purityRules: readonly IForbiddenRuleType[] = [
   {
     name: "domain-imports-only-domain",
     comment: "daemon/domain imports nothing but itself. Pass what it needs as an argument.",
-    from: { path: "^daemon/domain/" },
+    from: { path: "^daemon/domain/", pathNot: codeList },
     to: { pathNot: "^daemon/domain/" },
   },
   {
     name: "state-imports-only-state-and-domain",
     comment: "daemon/state imports only itself and daemon/domain. Pass what a decision needs in its command.",
-    from: { path: "^daemon/state/" },
+    from: { path: "^daemon/state/", pathNot: stateLists },
     to: { pathNot: "^daemon/(state|domain)/" },
   },
   {
@@ -106,8 +118,16 @@ const replicatedStateRules: readonly IForbiddenRuleType[] = [
     name: "only-the-box-imports-decide",
     comment:
       "Only daemon/box.ts and daemon/demo/past-box.ts import decide, to pass it to the executor. Send a command through accounting, or use `import type`.",
-    from: { pathNot: ["^daemon/box\\.ts$", "^daemon/demo/past-box\\.ts$", "^daemon/state/", "^test/"] },
-    to: { path: "^daemon/state/decide(/|\\.ts$)", ...valuesOnly },
+    from: {
+      pathNot: [
+        "^daemon/box\\.ts$",
+        "^daemon/demo/past-box\\.ts$",
+        "^daemon/state/",
+        extraStateFiles,
+        "^test/",
+      ],
+    },
+    to: { path: "^daemon/(state|features/[^/]+)/decide(/|\\.ts$)", ...valuesOnly },
   },
 ];
 
@@ -115,8 +135,11 @@ const featureListRules: readonly IForbiddenRuleType[] = [
   {
     name: "only-the-lists-import-features",
     comment:
-      "Only daemon/features.ts, contract.ts, cli/index.ts and words/en.ts and fr.ts import features. Move the code out of the feature, or pass it as an argument.",
-    from: { path: "^(daemon|image)/", pathNot: [features, featureLists] },
+      "Only the lists of test/architecture/extras.ts import features. Move the code out of the feature, or pass it as an argument.",
+    from: {
+      path: "^(daemon|image)/",
+      pathNot: [features, featureLists, `^daemon/demo/(${extras.join("|")})/`],
+    },
     to: { path: features },
   },
   {
@@ -143,6 +166,59 @@ const featureListRules: readonly IForbiddenRuleType[] = [
       "daemon/words/en.ts imports only the words.en.ts of a feature, and fr.ts only its words.fr.ts. Add the texts there.",
     from: { path: "^daemon/words/(en|fr)\\.ts$" },
     to: { path: features, pathNot: "^daemon/features/[^/]+/words\\.$1\\.ts$" },
+  },
+];
+
+/** The edge between the core and the extras. */
+const extraRules: readonly IForbiddenRuleType[] = [
+  {
+    name: "only-the-lists-import-extras",
+    comment:
+      "An extra can be deleted, so only the lists of test/architecture/extras.ts import it. Let the caller own an interface, and a list pass the extra in.",
+    from: { path: "^(daemon|webui|image)/", pathNot: [anyOf(extraLists), extraFiles] },
+    to: { path: extraFiles },
+  },
+  {
+    name: "extras-are-independent",
+    comment: "Each extra can be deleted alone, so it imports no other. What two extras need is core.",
+    from: { path: extraFiles },
+    to: { path: extraFiles, pathNot: `^(?:${extraHomes.join("|")})/$1/` },
+  },
+  {
+    name: "rules-of-an-extra-import-only-domain",
+    comment:
+      "An extra's rules/ import only themselves and daemon/domain. Pass what they need as an argument.",
+    from: { path: extraRuleFiles },
+    to: { pathNot: ["^daemon/domain/", "^daemon/features/$1/rules/"] },
+  },
+  {
+    name: "state-of-an-extra-imports-only-state-and-rules",
+    comment:
+      "An extra's decide/, queries/ and records.ts import only each other, its rules/, daemon/state and daemon/domain. Pass what a decision needs in its command.",
+    from: { path: extraStateFiles },
+    to: {
+      pathNot: ["^daemon/(state|domain)/", "^daemon/features/$1/(rules/|decide/|queries/|records\\.ts$)"],
+    },
+  },
+  {
+    name: "codes-import-nothing",
+    comment:
+      "The core's types are built from an extra's codes.ts, so it imports nothing. Write the values out.",
+    from: { path: extraCodeFiles },
+    to: {},
+  },
+  {
+    name: "code-list-imports-codes",
+    comment: "daemon/domain/code-list.ts imports only the codes.ts of an extra.",
+    from: { path: codeList },
+    to: { pathNot: extraCodeFiles },
+  },
+  {
+    name: "state-lists-import-state",
+    comment:
+      "Beyond daemon/state and daemon/domain, the lists of the state import only an extra's decide/, queries/ and records.ts.",
+    from: { path: stateLists },
+    to: { pathNot: ["^daemon/(state|domain)/", extraStateFiles] },
   },
 ];
 
@@ -209,7 +285,7 @@ const serverAndClientRules: readonly IForbiddenRuleType[] = [
   {
     name: "pages-import-only-the-api-and-words",
     comment:
-      "Outside webui, a page imports only daemon/words and the types of the API: the contract, routes, and http's route.ts, schemas/ and openapi-document.ts.",
+      "Outside webui, a page imports only daemon/words, a feature's words/ and the types of the API: the contract, routes, and http's route.ts, schemas/ and openapi-document.ts.",
     // The manual's references are generated by the build; no browser loads that code.
     from: { path: "^webui/", pathNot: "^webui/help/reference/" },
     to: {
@@ -220,6 +296,7 @@ const serverAndClientRules: readonly IForbiddenRuleType[] = [
         "^daemon/http/(route|openapi-document)\\.ts$",
         "^daemon/http/schemas/",
         "^daemon/words/",
+        "^daemon/features/[^/]+/words/",
       ],
     },
   },
@@ -336,6 +413,7 @@ export const importRules: readonly IForbiddenRuleType[] = [
   ...libraryRules,
   ...replicatedStateRules,
   ...featureListRules,
+  ...extraRules,
   ...featureRules,
   ...serverAndClientRules,
   ...startupRules,

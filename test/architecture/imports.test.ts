@@ -78,6 +78,8 @@ const planted: Readonly<Record<string, PlantedImports>> = {
         valueImport("daemon/ipp-protocol/tables.ts", "node:fs"),
       ),
       typeImport("daemon/lpd/codec.ts", "zod"),
+      typeImport("daemon/features/leases/rules/lease.ts", "zod"),
+      valueImport("daemon/features/leases/decide/leases.ts", "node:fs"),
     ],
     allowed: [
       valueImport("daemon/ipp-protocol/codec.ts", "daemon/ipp-protocol/message.ts"),
@@ -108,8 +110,14 @@ const planted: Readonly<Record<string, PlantedImports>> = {
     allowed: [valueImport("daemon/accounting.ts", "cluster/index.ts")],
   },
   "only-the-box-imports-decide": {
-    forbidden: [valueImport("daemon/printing/release.ts", "daemon/state/decide/index.ts")],
-    allowed: [typeImport("daemon/printing/release.ts", "daemon/state/decide/index.ts")],
+    forbidden: [
+      valueImport("daemon/printing/release.ts", "daemon/state/decide/index.ts"),
+      valueImport("daemon/features/leases/handlers.ts", "daemon/features/leases/decide/leases.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features/leases/decide/leases.ts", "daemon/state/decide/command-table.ts"),
+      typeImport("daemon/printing/release.ts", "daemon/state/decide/index.ts"),
+    ],
   },
   "only-the-lists-import-features": {
     forbidden: [
@@ -144,6 +152,63 @@ const planted: Readonly<Record<string, PlantedImports>> = {
     allowed: [
       valueImport("daemon/words/en.ts", "daemon/features/jobs/words.en.ts"),
       valueImport("daemon/words/fr.ts", "daemon/features/jobs/words.fr.ts"),
+    ],
+  },
+  "only-the-lists-import-extras": {
+    forbidden: [
+      typeImport("daemon/features/home/inbox.ts", "daemon/features/leases/index.ts"),
+      dynamicImport("webui/admin/printers/card.ts", "webui/admin/leases/card.ts"),
+      typeImport("webui/admin/home/inbox.ts", "daemon/features/leases/routes.ts"),
+      valueImport("daemon/demo/school.ts", "daemon/demo/leases/sign.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features.ts", "daemon/features/leases/index.ts"),
+      valueImport("daemon/features/leases/index.ts", "daemon/features/home/index.ts"),
+      typeImport("webui/admin/leases/card.ts", "daemon/features/leases/routes.ts"),
+      valueImport("daemon/demo/school-today.ts", "daemon/demo/leases/sign.ts"),
+      valueImport("daemon/demo/leases/sign.ts", "daemon/features/leases/rules/lease.ts"),
+    ],
+  },
+  "extras-are-independent": {
+    forbidden: [typeImport("daemon/features/leases/index.ts", "daemon/features/meters/index.ts")],
+    allowed: [valueImport("daemon/features/leases/index.ts", "daemon/features/printers/index.ts")],
+  },
+  "rules-of-an-extra-import-only-domain": {
+    forbidden: [
+      typeImport("daemon/features/leases/rules/lease.ts", "daemon/state/storage/keys.ts"),
+      typeImport("daemon/features/leases/rules/lease.ts", "daemon/features/leases/routes.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features/leases/rules/lease.ts", "daemon/domain/calendar.ts"),
+      valueImport("daemon/features/leases/rules/cost.ts", "daemon/features/leases/rules/lease.ts"),
+    ],
+  },
+  "state-of-an-extra-imports-only-state-and-rules": {
+    forbidden: [
+      typeImport("daemon/features/leases/decide/leases.ts", "daemon/runtime/clock.ts"),
+      typeImport("daemon/features/leases/queries/leases.ts", "daemon/features/leases/routes.ts"),
+      valueImport("daemon/features/leases/records.ts", "daemon/words/say.ts"),
+    ],
+    allowed: [
+      valueImport("daemon/features/leases/decide/leases.ts", "daemon/state/storage/keys.ts"),
+      valueImport("daemon/features/leases/queries/leases.ts", "daemon/features/leases/records.ts"),
+      typeImport("daemon/features/leases/records.ts", "daemon/features/leases/rules/lease.ts"),
+    ],
+  },
+  "codes-import-nothing": {
+    forbidden: [typeImport("daemon/features/leases/codes.ts", "daemon/domain/refusal.ts")],
+    allowed: [valueImport("daemon/domain/code-list.ts", "daemon/features/leases/codes.ts")],
+  },
+  "code-list-imports-codes": {
+    forbidden: [typeImport("daemon/domain/code-list.ts", "daemon/features/leases/rules/lease.ts")],
+    allowed: [valueImport("daemon/domain/code-list.ts", "daemon/features/leases/codes.ts")],
+  },
+  "state-lists-import-state": {
+    forbidden: [valueImport("daemon/state/decide/command-list.ts", "daemon/features/leases/index.ts")],
+    allowed: [
+      valueImport("daemon/state/decide/command-list.ts", "daemon/features/leases/decide/leases.ts"),
+      valueImport("daemon/state/queries/query-list.ts", "daemon/features/leases/queries/leases.ts"),
+      valueImport("daemon/state/storage/record-list.ts", "daemon/features/leases/records.ts"),
     ],
   },
   "features-are-imported-by-entry-files": {
@@ -230,6 +295,7 @@ const planted: Readonly<Record<string, PlantedImports>> = {
     ],
     allowed: [
       valueImport("webui/shared/say.ts", "daemon/words/fr.ts"),
+      valueImport("webui/admin/leases/card.ts", "daemon/features/leases/words/sentences.ts"),
       typeImport("webui/portal/jobs.ts", "daemon/features/jobs/routes.ts"),
       typeImport("webui/shared/api.ts", "daemon/contract.ts"),
       typeImport("webui/shared/price.ts", "daemon/http/schemas/price-line.ts"),

@@ -1,5 +1,6 @@
 // The table of the acts that an audit row of the ledger can record. An act's name is stored, so it never
-// changes. Each act needs its sentence, `audit.act.NAME`, in the words of the reports feature.
+// changes. Each act needs its sentence, `audit.act.NAME`, in the words of the reports feature or of its extra.
+import { extraAuditActs } from "../code-list.ts";
 
 /** The subjects by which a reader filters the changes. */
 export const auditThings = [
@@ -216,6 +217,7 @@ export const auditActs = {
   "box declared dead": { thing: "boxes" },
   "box removed": { thing: "boxes" },
   "level raised": { thing: "boxes" },
+  ...extraAuditActs,
 } as const satisfies Readonly<Record<string, AuditActEntry>>;
 
 export type AuditAct = keyof typeof auditActs;

@@ -10,6 +10,7 @@ import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
 import { type MailOrder, mailWays } from "#domain/reports/mail-queue.ts";
 import type { IdempotencyRecord, Prefix } from "#state/storage/keys.ts";
+import { extraRecords } from "#state/storage/record-list.ts";
 import {
   createRecordEraser,
   type FieldKinds,
@@ -23,7 +24,8 @@ import { eraseFromUnits } from "./erased-in-units.ts";
 const messageFields: FieldKinds = { title: "typed", facts: "facts", login: "login", notice: "keywords" };
 
 /** The fields that hold something else than in other records, by the start of the record's key. */
-const unusualFields = Object.entries({
+const unusualFields = Object.entries<FieldKinds>({
+  ...Object.fromEntries(extraRecords.flatMap(([prefix, { texts }]) => (texts ? [[prefix, texts]] : []))),
   "/q/factor/": { name: "label" },
   "/q/issuer/": { name: "label" },
   "/q/job/": jobFields,

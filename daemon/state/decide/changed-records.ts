@@ -1,11 +1,7 @@
 // Lists the records that a command has changed, each as it was and as it will be.
 import type { Key, Prefix, Records } from "../storage/keys.ts";
+import type { RecordChange } from "../storage/record-table.ts";
 import type { View } from "../storage/transaction-view.ts";
-
-export interface RecordChange<R> {
-  readonly before: R | undefined;
-  readonly after: R | undefined;
-}
 
 /** Lists the changes of one kind of record. */
 export function listChanges<P extends Prefix>(view: View, prefix: P): RecordChange<Records[P]>[] {

@@ -6,6 +6,7 @@ import type { Permission } from "#domain/access/role-permissions.ts";
 import type { Safeguards } from "#domain/access/safeguards.ts";
 import type { CommandId } from "#domain/ids.ts";
 import type { Actor, MoneyRow } from "#domain/money/ledger.ts";
+import type { RoleScope } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import type { View } from "../storage/transaction-view.ts";
 
@@ -41,7 +42,7 @@ export type CommandTable<T extends Signatures<T>> = {
   readonly [N in keyof T]: CommandEntry<CommandOf<T, N>, T[N]["answer"], OfflineRuleFor<N>>;
 };
 
-/** Everything that Quoin needs to know about a command. Every field is required. */
+/** Everything that Quoin needs to know about a command. */
 export interface CommandEntry<C, Answer, Offline = OfflineRule> {
   /**
    * Decides the command. It reads and writes individual keys of the replicated state through `view`. Its
@@ -57,6 +58,11 @@ export interface CommandEntry<C, Answer, Offline = OfflineRule> {
   readonly permission: PermissionRule | ((command: C) => PermissionRule);
   readonly offline: Offline;
   readonly repeat: RepeatRule<C>;
+  /**
+   * For a command of an extra that needs `local.change`: refuses it unless it stays within the sites and
+   * departments of a limited sender. Without it they are always refused (`access/local-changes.ts`).
+   */
+  readonly checkReach?: (command: C, reach: Required<RoleScope>, view: View) => Refusal | undefined;
 }
 
 /**

@@ -6,6 +6,7 @@ import type { LongWork } from "#domain/long-work.ts";
 import type { Prefix, RecordOf, Records } from "./keys.ts";
 import { findOwnerOfPart, parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
+import { extraRecords } from "./record-list.ts";
 import { createRecordReader, type ReadableKeys } from "./records.ts";
 import { SortedIndex } from "./sorted-index.ts";
 
@@ -31,6 +32,7 @@ const keptPrefixes = [
   "/q/page/",
   // A single record, whose networks are read for every request.
   "/q/establishment",
+  ...extraRecords.flatMap(([prefix, { isKept }]) => (isKept ? [prefix] : [])),
 ] as const;
 type KeptPrefix = (typeof keptPrefixes)[number] & Prefix;
 

@@ -1,4 +1,5 @@
-// Every key of the store and the record it holds. Values are JSON; readers keep fields they do not know.
+// The keys of the core and the record that each holds; an extra has its own in its `records.ts`. Values are JSON;
+// readers keep fields they do not know.
 
 import type { RecentActs } from "#domain/access/account-control.ts";
 import type { ApiKey } from "#domain/access/api-key.ts";
@@ -96,6 +97,7 @@ import type { ReportMail } from "#domain/reports/report-mail.ts";
 import type { Message, NoticeDefaults } from "#domain/reports/user-notification.ts";
 import type { Webhook } from "#domain/reports/webhook.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import type { ExtraRecords } from "./record-list.ts";
 import type { TableName, TableRecords } from "./table-records.ts";
 
 export interface Meta {
@@ -317,7 +319,7 @@ export const keys = {
 } as const;
 
 /** The record type for each key prefix. The longest matching prefix decides. */
-export interface Records extends TableRecords {
+export interface Records extends TableRecords, ExtraRecords {
   "/q/meta": Meta;
   /**
    * For each feature level, the number of boxes that support that level and no higher one. Only boxes that

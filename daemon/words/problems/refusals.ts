@@ -1,5 +1,6 @@
 // Maps each refusal code to its IPP status, HTTP status and user-facing messages. No other place maps these
 // codes.
+import { extraRefusals } from "#domain/code-list.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
 import { defineRefusals, ippStatuses, type RefusalEntry, type RefusalRule } from "./refusal-entry.ts";
 
@@ -26,6 +27,7 @@ const notPrintedHere: RefusalRule = {
 };
 
 export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefusals({
+  ...extraRefusals,
   "account-authorization-failed": {
     ipp: "client-error-account-authorization-failed",
     http: 403,

@@ -7,8 +7,9 @@ import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { weekMs } from "#domain/time-units.ts";
 import { listPeopleBehind } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
+import type { RecordChange } from "#state/storage/record-table.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { listChanges, type RecordChange } from "../changed-records.ts";
+import { listChanges } from "../changed-records.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { followMakers, tracksControl } from "./key-makers.ts";
 

@@ -1,9 +1,10 @@
 // Says for every kind of record what its change means for re-authentication and approvals. Commands are judged by
 // the records that they write, so a new command or route is covered without an entry of its own. A new kind of
-// record does not compile until it is listed here.
+// record does not compile until it is listed here, or in the `records.ts` of its extra.
 import type { Actor } from "#domain/access/actor.ts";
 import type { Effect } from "#domain/access/safeguards.ts";
 import type { Prefix, Records } from "#state/storage/keys.ts";
+import { type ExtraRecords, extraRecords } from "#state/storage/record-list.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import {
@@ -33,7 +34,9 @@ import {
 } from "./effects.ts";
 
 /** `none`: no change of such a record gives money, a role, a key, a backup or a way to sign in. */
-const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none" } = {
+const effectReaders: {
+  readonly [P in Exclude<Prefix, keyof ExtraRecords>]: EffectReader<Records[P]> | "none";
+} = {
   "/q/user/": readUser,
   "/q/unit/": readUnit,
   "/q/grant-plans": readGrantPlans,
@@ -183,5 +186,11 @@ const watched = Object.entries(effectReaders).filter(([, read]) => read !== "non
 ][];
 
 /** Lists the effects of the command whose writes the view holds. */
-export const listEffects = (view: View, by: Actor): Effect[] =>
-  watched.flatMap(([prefix, read]) => listChanges(view, prefix).flatMap((change) => read(change, view, by)));
+export const listEffects = (view: View, by: Actor): Effect[] => [
+  ...watched.flatMap(([prefix, read]) =>
+    listChanges(view, prefix).flatMap((change) => read(change, view, by)),
+  ),
+  ...extraRecords.flatMap(([prefix, { effects }]) =>
+    effects === "none" ? [] : listChanges(view, prefix).flatMap((change) => effects(change, by)),
+  ),
+];

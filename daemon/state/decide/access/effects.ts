@@ -17,9 +17,9 @@ import { findPlanOfMember } from "#state/money/grant-plans.ts";
 import { measureNestingGifts } from "#state/money/nesting-gifts.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys, type Prefix, type Records } from "#state/storage/keys.ts";
+import type { RecordChange } from "#state/storage/record-table.ts";
 import { readTable } from "#state/storage/tables.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import type { RecordChange } from "../changed-records.ts";
 import { changesFactor } from "./account-control.ts";
 
 export type EffectReader<R> = (change: RecordChange<R>, view: View, by: Actor) => readonly Effect[];

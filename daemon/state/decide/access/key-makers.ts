@@ -6,8 +6,8 @@ import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { accountControlFrom, hasLevel } from "#state/feature-levels.ts";
 import { findActingUser, traceFirstMaker } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
+import type { RecordChange } from "#state/storage/record-table.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import type { RecordChange } from "../changed-records.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 

@@ -18,6 +18,7 @@ import { budgetOf, isBudgetWithin } from "#state/money/budgets.ts";
 import { type Key, keys, type Prefix } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
+import { findCommandEntry } from "../command-list.ts";
 import type { LimitedReach } from "./limited-reach.ts";
 import {
   checkCopierAddress,
@@ -182,7 +183,7 @@ function checkRight(
   return unless(command.ticks.admin === undefined && printers.every((name) => own.hasPrinterName(name)));
 }
 
-/** Checks whom the other commands concern. A command that is not listed here is refused. */
+/** Checks whom the other commands concern. A command that is not listed here, and has no `checkReach`, is refused. */
 function checkOwners(command: Command, context: LocalContext): Refusal | undefined {
   const { view, reach } = context;
   switch (command.name) {
@@ -249,8 +250,10 @@ function checkOwners(command: Command, context: LocalContext): Refusal | undefin
     case "answer-print-approval":
       // Its job's owner was checked, like that of every command with a `job`.
       return undefined;
-    default:
-      return unless(false);
+    default: {
+      const check = findCommandEntry(command.name)?.checkReach;
+      return check ? check(command, reach, view) : refuseAsShared();
+    }
   }
 }
 
