@@ -12,7 +12,12 @@ const built = join(root, "built");
 await rm(built, { recursive: true, force: true });
 for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd: root }))
   await writeStripped(source);
-for (const file of ["package.json", "cluster/etcd/etcd.proto", "daemon/books/verify-archive.py"])
+for (const file of [
+  "package.json",
+  "cluster/etcd/etcd.proto",
+  "daemon/books/verify-archive.py",
+  "daemon/words/fr/api-fields.json",
+])
   await copyFile(join(root, file), join(built, file));
 await cp(join(root, "daemon/words/languages"), join(built, "daemon/words/languages"), { recursive: true });
 await bundleProgram(built, "daemon/main.js", join(built, "daemon/joined"));

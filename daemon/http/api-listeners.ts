@@ -30,7 +30,6 @@ import { accessProblem, type Problem } from "./error-responses.ts";
 import { createLazyServer, createTlsServer, listen, listenLocally, type WebAddress } from "./listening.ts";
 import { type AdmittedListener, addLive } from "./live-updates.ts";
 import { admitByNetwork } from "./network-admission.ts";
-import { buildOpenApiDocument } from "./openapi.ts";
 import { addPages, pagesAreBuilt } from "./pages.ts";
 import { noteRequest } from "./refused-requests.ts";
 import { RequestLimit } from "./request-limit.ts";
@@ -245,6 +244,7 @@ function addProbes(
   );
   addRoute("/api/openapi.json", "operator", undefined, "application/json", async ({ query }) => {
     const language = (query as { readonly language?: unknown }).language === "fr" ? "fr" : "en";
+    const { buildOpenApiDocument } = await import("./openapi.ts");
     return JSON.stringify(buildOpenApiDocument(routes, version, language));
   });
 }

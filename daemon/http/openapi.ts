@@ -1,6 +1,8 @@
 // Generates the OpenAPI 3.1 description from the routes. zod converts their schemas to JSON Schema 2020-12.
+// A box loads this file only when the description is asked for.
 import { z } from "zod";
 import type { RefusalCode } from "#domain/refusal.ts";
+import frenchFields from "#words/fr/api-fields.json" with { type: "json" };
 import { type Language, say, toFullLanguage } from "#words/index.ts";
 import { faults } from "#words/problems/faults.ts";
 import { refusalHttpStatus, refusals } from "#words/problems/refusals.ts";
@@ -16,7 +18,7 @@ import type {
   Schema,
   SecurityScheme,
 } from "./openapi-document.ts";
-import { note, type Route, type RouteAudience } from "./route.ts";
+import type { Route, RouteAudience } from "./route.ts";
 import { documentedSchemas } from "./schemas/described.ts";
 import { subjects } from "./schemas/subjects.ts";
 
@@ -52,17 +54,25 @@ export function buildOpenApiDocument(
     paths,
     components: { securitySchemes, schemas: components },
   };
-  return JSON.parse(JSON.stringify(document, (_key, value) => translateNote(value, language))) as ApiDocument;
+  return JSON.parse(
+    JSON.stringify(document, (_key, value) => wordDescription(value, language)),
+  ) as ApiDocument;
 }
 
+/** The French for each description of a field, by its English text. */
+const french: Readonly<Record<string, string>> = frenchFields;
+
 /**
- * {@link note} gives a schema field an English and a French description. This keeps only the one in
- * `language`. Other values pass unchanged.
+ * Puts a field's description into `language`, and appends the `unit` that the shared schemas of amounts and
+ * times declare. Other values pass unchanged.
  */
-function translateNote(value: unknown, language: Language): unknown {
-  if (typeof value !== "object" || value === null || !("frenchDescription" in value)) return value;
-  const { frenchDescription, ...field } = value;
-  return language === "fr" ? { ...field, description: frenchDescription } : field;
+function wordDescription(value: unknown, language: Language): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  const { description, unit, ...field } = value as Record<string, unknown>;
+  const sentences = [description, unit].filter((text) => typeof text === "string");
+  if (sentences.length === 0) return value;
+  const worded = sentences.map((text) => (language === "fr" ? (french[text] ?? text) : text));
+  return { ...field, description: worded.join(" ") };
 }
 
 function buildOperation(name: string, route: Route, components: Components, language: Language): Operation {
@@ -101,10 +111,7 @@ const idempotencyKey: Parameter = {
   in: "header",
   required: true,
   schema: { type: "string", minLength: 8, maxLength: 128 },
-  ...note(
-    "Requests with the same key are executed only once.",
-    "Les requêtes portant la même clé ne sont exécutées qu'une fois.",
-  ),
+  description: "Requests with the same key are executed only once.",
 };
 
 const passphrase: Parameter = {
@@ -112,10 +119,7 @@ const passphrase: Parameter = {
   in: "header",
   required: false,
   schema: { type: "string" },
-  ...note(
-    "The passphrase of an encrypted file, percent-encoded.",
-    "La phrase secrète d'un fichier chiffré, en encodage-pourcent.",
-  ),
+  description: "The passphrase of an encrypted file, percent-encoded.",
 };
 
 function buildRequestBody({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
@@ -208,10 +212,7 @@ const problemSchema: Schema = {
     status: { type: "integer" },
     detail: {
       type: "string",
-      ...note(
-        "A human-readable message, in the caller's language",
-        "Un message lisible, dans la langue de l'appelant",
-      ),
+      description: "A human-readable message, in the caller's language.",
     },
     code: {
       type: "string",

@@ -135,12 +135,6 @@ export function defineRoutes<S extends Subject, const R extends RouteTable>(
   ) as CompletedRoutes<R, S>;
 }
 
-/** Describes a field in both languages, for a schema's `meta`. */
-export const note = (en: string, fr: string): { description: string; frenchDescription: string } => ({
-  description: en,
-  frenchDescription: fr,
-});
-
 type ParsedPart<R, Part extends string> = R extends { readonly [P in Part]: infer S extends z.ZodType }
   ? z.output<S>
   : undefined;

@@ -254,12 +254,27 @@ const noCastToNever = createNodeRule(
     ts.isAsExpression(node) && node.type.kind === ts.SyntaxKind.NeverKeyword ? "casts to never" : undefined,
 );
 
+const declaresApi = (path: string): boolean =>
+  /^daemon\/(http\/schemas\/|features\/.*(routes\.ts$|\/routes\/))/.test(path);
+
+const fieldsDescribed = createNodeRule(
+  "fields-described",
+  'The reference of the API shows no comment. Write `.describe("…")` on the field\'s schema, or `//` for a remark to developers.',
+  declaresApi,
+  (node, source) =>
+    (ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)) &&
+    source.text.slice(node.pos, node.getStart()).includes("/**")
+      ? `explains ${node.name.getText()} in a comment`
+      : undefined,
+);
+
 export const codeRules: readonly TidyRule[] = [
   headerLine,
   fileLength,
   noUnfinishedWork,
   functionLength,
   noCastToNever,
+  fieldsDescribed,
   randomnessFromRuntime,
   keysFromRuntime,
   timersFromRuntime,

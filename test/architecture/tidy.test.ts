@@ -64,6 +64,12 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
       "lib/a.ts": "// A day.\nexport const day = 1;\n",
     },
   },
+  "fields-described": {
+    breaks: { "daemon/features/a/routes.ts": `${header}z.object({\n  /** In percent. */\n  level,\n});\n` },
+    keeps: {
+      "daemon/features/a/routes.ts": `${header}z.object({\n  // As SNMP.\n  level: level.describe("In percent."),\n});\n`,
+    },
+  },
   "no-history": {
     breaks: { "lib/a.ts": "// Mended on 2026-12-01.\n" },
     keeps: {

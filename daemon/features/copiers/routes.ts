@@ -11,7 +11,7 @@ import {
   trialParts,
   trialPrices,
 } from "#domain/printers/copier.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import {
   done,
@@ -29,45 +29,45 @@ export type { PanelView } from "./routes/panel.ts";
 const support = {
   proof: z
     .enum(profileProofs)
-    .meta(
-      note(
-        "evidence for the profile: a recording of a real device, other programs, or none",
-        "preuve du profil : l'enregistrement d'un vrai appareil, d'autres programmes, ou aucune",
-      ),
-    ),
+    .describe("Evidence for the profile: a recording of a real device, other programs, or none."),
   counters: z
     .record(z.enum(counterFeatures), z.enum([...profileProofs, "unknown"]))
-    .meta(
-      note(
-        "the separately counted page types, each with its evidence; unknown: not counted separately",
-        "les types de pages comptés séparément, avec leur preuve ; unknown : non compté séparément",
-      ),
-    ),
+    .describe("The separately counted page types, each with its evidence; unknown: not counted separately."),
 };
 
 const trialResult = z.object({
   at: time,
   made: z.int(),
   counted: z.int(),
-  /**
-   * Other price categories whose counters were also advanced by the test pages. Any such category makes the
-   * trial fail.
-   */
-  alsoMoved: z.array(z.enum(trialPrices)).readonly().exactOptional(),
-  /** Only for the test with A3 copies: how far the total copy counter advanced. */
-  total: z.int().exactOptional(),
+  alsoMoved: z
+    .array(z.enum(trialPrices))
+    .readonly()
+    .exactOptional()
+    .describe(
+      "Other price categories whose counters were also advanced by the test pages. Any such category makes the trial fail.",
+    ),
+  total: z
+    .int()
+    .exactOptional()
+    .describe("Only for the test with A3 copies: how far the total copy counter advanced."),
 });
 
 const trial = trialResult.extend({
   color: trialResult.exactOptional(),
   scan: trialResult.exactOptional(),
   a3: trialResult.exactOptional(),
-  /** True if the copier stopped in mid-job when it was locked. */
-  locked: z.literal(true).exactOptional(),
-  /** The same for colour copies. Absent until that was tested. */
-  colorLocked: z.boolean().exactOptional(),
-  /** Number of sheets that the copier still printed after it was locked. */
-  runsOn: z.int().exactOptional(),
+  locked: z
+    .literal(true)
+    .exactOptional()
+    .describe("True if the copier stopped in mid-job when it was locked."),
+  colorLocked: z
+    .boolean()
+    .exactOptional()
+    .describe("The same for colour copies. Absent until that was tested."),
+  runsOn: z
+    .int()
+    .exactOptional()
+    .describe("Number of sheets that the copier still printed after it was locked."),
 });
 
 export const copierView = z
@@ -77,39 +77,34 @@ export const copierView = z
     title: z.string().exactOptional(),
     address: z.string(),
     terminal: z.string().exactOptional(),
-    /** The printer that is the same machine as this copier. */
-    printer: z.string().exactOptional(),
+    printer: z.string().exactOptional().describe("The printer that is the same machine as this copier."),
     interface: z.enum(copierInterfaces),
     profile: z.string().exactOptional(),
     module: z.string().exactOptional(),
     price: z.string().exactOptional(),
-    /** The box that reads this copier's counters. */
-    box: z.string().exactOptional(),
-    control: z
-      .enum(copierControls)
-      .meta(
-        note(
-          "the level of control that the copier's test confirmed",
-          "le niveau de contrôle confirmé par le test du copieur",
-        ),
-      ),
+    box: z.string().exactOptional().describe("The box that reads this copier's counters."),
+    control: z.enum(copierControls).describe("The level of control that the copier's test confirmed."),
     ignoreScans: z.boolean().exactOptional(),
     sitePaysRunOn: z.boolean().exactOptional(),
-    /** Set if people sign in on the copier's own panel. */
-    panelSignIn: z.literal(true).exactOptional(),
+    panelSignIn: z.literal(true).exactOptional().describe("Set if people sign in on the copier's own panel."),
     ...support,
-    /**
-     * True once `counters` was read from the copier or its counter file. Until then it holds what most models
-     * support.
-     */
-    countersFound: z.boolean(),
-    /** A profile that would read more of this copier's counters. */
-    betterProfile: z.string().exactOptional(),
+    countersFound: z
+      .boolean()
+      .describe(
+        "True once `counters` was read from the copier or its counter file. Until then it holds what most models support.",
+      ),
+    betterProfile: z
+      .string()
+      .exactOptional()
+      .describe("A profile that would read more of this copier's counters."),
     trial: trial.exactOptional(),
-    /** When the copier stopped answering the box that served this request. */
-    silentSince: time.exactOptional(),
-    /** When and why the copier's counter readings were rejected. */
-    alarm: z.object({ at: time, why: z.enum(["backwards", "other"]) }).exactOptional(),
+    silentSince: time
+      .exactOptional()
+      .describe("When the copier stopped answering the box that served this request."),
+    alarm: z
+      .object({ at: time, why: z.enum(["backwards", "other"]) })
+      .exactOptional()
+      .describe("When and why the copier's counter readings were rejected."),
     version,
   })
   .meta({ id: "Copier" });
@@ -123,14 +118,7 @@ const params = z.object({
 });
 /** Makes a name optional; the empty string clears it. */
 const orNone = <T extends z.ZodType>(name: T) => z.union([z.literal(""), name]).exactOptional();
-const address = z
-  .string()
-  .trim()
-  .min(1)
-  .max(253)
-  .meta(
-    note("the copier's host name or IP address for SNMP", "nom d'hôte ou adresse IP du copieur pour SNMP"),
-  );
+const address = z.string().trim().min(1).max(253).describe("The copier's host name or IP address for SNMP.");
 
 export const routes = defineRoutes("printers", {
   ...panelRoutes,
@@ -143,18 +131,20 @@ export const routes = defineRoutes("printers", {
     permission: "printers.see",
     answer: z.object({
       copiers: z.array(copierView),
-      /** Profiles to choose from, by interface. */
-      profiles: z.array(
-        z.object({
-          interface: z.enum(copierInterfaces),
-          name: z.string(),
-          title: z.string(),
-          brands: z.array(z.string()).readonly(),
-          ...support,
-        }),
-      ),
-      /** Boxes that can read a copier's counters. `here` marks the box that served this request. */
-      boxes: z.array(z.object({ id: z.string(), name: z.string(), here: z.boolean() })),
+      profiles: z
+        .array(
+          z.object({
+            interface: z.enum(copierInterfaces),
+            name: z.string(),
+            title: z.string(),
+            brands: z.array(z.string()).readonly(),
+            ...support,
+          }),
+        )
+        .describe("Profiles to choose from, by interface."),
+      boxes: z
+        .array(z.object({ id: z.string(), name: z.string(), here: z.boolean() }))
+        .describe("Boxes that can read a copier's counters. `here` marks the box that served this request."),
     }),
   },
   "PUT /api/v1/copiers/{copier}": {
@@ -178,21 +168,11 @@ export const routes = defineRoutes("printers", {
       ignoreScans: z
         .boolean()
         .exactOptional()
-        .meta(
-          note(
-            "ignore the scan counter, if copies also increase it",
-            "ignorer son compteur de numérisations, si les copies le font aussi avancer",
-          ),
-        ),
+        .describe("Ignore the scan counter, if copies also increase it."),
       sitePaysRunOn: z
         .boolean()
         .exactOptional()
-        .meta(
-          note(
-            "the establishment pays for sheets that follow the lock, beyond the credit",
-            "l'établissement paie les feuilles sorties après le verrouillage, au-delà du crédit",
-          ),
-        ),
+        .describe("The establishment pays for sheets that follow the lock, beyond the credit."),
       box: z
         .uuid()
         .transform((value) => value as BoxId)
@@ -233,11 +213,8 @@ export const routes = defineRoutes("printers", {
       part: z
         .enum(trialParts)
         .default("counted")
-        .meta(
-          note(
-            "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3",
-            "counted : copies noires en A4 ; color : copies couleur ; scan : pages numérisées ; a3 : copies noires en A3",
-          ),
+        .describe(
+          "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3.",
         ),
       made: z.int().min(1).max(50).default(3),
     }),
@@ -268,12 +245,7 @@ export const routes = defineRoutes("printers", {
       reset: z
         .enum(codeResets)
         .exactOptional()
-        .meta(
-          note(
-            "Counters that were set to 0 since the last file: all, or those that are lower now",
-            "compteurs remis à zéro depuis le dernier fichier : tous, ou ceux qui ont reculé",
-          ),
-        ),
+        .describe("Counters that were set to 0 since the last file: all, or those that are lower now."),
     }),
     document: ["application/octet-stream"],
     answer: z.object({
@@ -282,14 +254,20 @@ export const routes = defineRoutes("printers", {
       unknown: z.array(z.string()),
       refused: z.array(refusedRow),
       ...unusedFields,
-      /** Column headings that were not recognised, and codes whose row has no numbers. Neither is charged. */
-      unreadColumns: z.array(z.string()).readonly().exactOptional(),
+      unreadColumns: z
+        .array(z.string())
+        .readonly()
+        .exactOptional()
+        .describe(
+          "Column headings that were not recognised, and codes whose row has no numbers. Neither is charged.",
+        ),
       unreadCodes: z.array(z.string()).readonly().exactOptional(),
-      /**
-       * True if this is an old counter file: it was imported before, and a newer one has been imported since.
-       * Nothing is charged.
-       */
-      repeat: z.literal(true).exactOptional(),
+      repeat: z
+        .literal(true)
+        .exactOptional()
+        .describe(
+          "True if this is an old counter file: it was imported before, and a newer one has been imported since. Nothing is charged.",
+        ),
     }),
   },
   "GET /api/v1/me/copier-code": {
@@ -302,8 +280,12 @@ export const routes = defineRoutes("printers", {
     permission: "account",
     answer: z.object({
       code: z.string().exactOptional(),
-      /** The user's department number and PIN, for copiers that ask for both instead of a single code. */
-      department: z.object({ id: z.string(), pin: z.string() }).exactOptional(),
+      department: z
+        .object({ id: z.string(), pin: z.string() })
+        .exactOptional()
+        .describe(
+          "The user's department number and PIN, for copiers that ask for both instead of a single code.",
+        ),
     }),
   },
   "POST /api/v1/kiosk/copies": {

@@ -23,8 +23,10 @@ const task = z
       people: z.int(),
       units: z.array(z.string()),
       moreUnits: z.int(),
-      /** Set if a rule gives some of their documents another price or payer. */
-      hasExceptions: z.literal(true).exactOptional(),
+      hasExceptions: z
+        .literal(true)
+        .exactOptional()
+        .describe("Set if a rule gives some of their documents another price or payer."),
     }),
     z.object({
       kind: z.literal("refund"),
@@ -62,28 +64,37 @@ const task = z
       kind: z.literal("finding"),
       finding,
       why: z.string(),
-      /** Set if `fold` made this task stand for several findings: the number of the others. */
-      similar: z.int().exactOptional(),
+      similar: z
+        .int()
+        .exactOptional()
+        .describe("Set if `fold` made this task stand for several findings: the number of the others."),
     }),
   ])
   .meta({ id: "Task" });
 export type TaskView = z.output<typeof task>;
 
 const inbox = z.object({
-  /** The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others. */
-  tasks: z.array(task),
-  /** The number of tasks, including those beyond the limits. */
-  total: z.int(),
-  /** On a large site, clients should ask at intervals instead of after every change. */
-  isCostly: z.boolean(),
+  tasks: z
+    .array(task)
+    .describe(
+      "The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others.",
+    ),
+  total: z.int().describe("The number of tasks, including those beyond the limits."),
+  isCostly: z
+    .boolean()
+    .describe("On a large site, clients should ask at intervals instead of after every change."),
 });
 export type InboxView = z.output<typeof inbox>;
 
 const inboxQuery = z.strictObject({
-  /** Makes one task of many findings with the same code and level. */
-  fold: queryBoolean.exactOptional(),
-  /** Lists all the findings with this code, and no other task. */
-  finding: z.string().max(100).exactOptional(),
+  fold: queryBoolean
+    .exactOptional()
+    .describe("Makes one task of many findings with the same code and level."),
+  finding: z
+    .string()
+    .max(100)
+    .exactOptional()
+    .describe("Lists all the findings with this code, and no other task."),
 });
 export type InboxQuery = z.output<typeof inboxQuery>;
 

@@ -15,7 +15,7 @@ import {
   maxRent,
   maxRevisions,
 } from "#domain/printers/lease.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
 import { done, maxTextLength, moneyOut, version } from "#http/schemas/shapes.ts";
 
@@ -23,7 +23,7 @@ const params = z.object({
   printer: z
     .string()
     .regex(/^(copier:)?[^\s:/]{1,63}$/)
-    .meta(note("a printer's name, or copier:NAME", "le nom d'une imprimante, ou copier:NOM")),
+    .describe("A printer's name, or copier:NAME."),
 });
 const invoiceParams = params.extend({ invoice: z.string().max(32) });
 
@@ -40,15 +40,9 @@ const signedClicks = z
   .min(-(2 ** 32))
   .max(2 ** 32);
 const price = (max: number) => z.int().min(0).max(max).transform(money);
-const beforeVat = note(
-  "before VAT, in ten-thousandths of the currency unit",
-  "hors taxes, en dix-millièmes de l'unité monétaire",
-);
-const perThousand = price(100_000_000).meta(
-  note(
-    "1,000 clicks before VAT, in ten-thousandths: 38500 is 0.00385 a click",
-    "1 000 clics hors taxes, en dix-millièmes : 38500 vaut 0,00385 le clic",
-  ),
+const beforeVat = { unit: "Before VAT, in ten-thousandths of the currency unit." };
+const perThousand = price(100_000_000).describe(
+  "1,000 clicks before VAT, in ten-thousandths: 38500 is 0.00385 a click.",
 );
 
 const earlierPrices = z.strictObject({
@@ -59,32 +53,32 @@ const earlierPrices = z.strictObject({
   colorPerThousand: perThousand,
 });
 
-/** A machine of a pool, with its first and last day if it joined later or left earlier. */
-const poolMember = z.strictObject({
-  device: params.shape.printer,
-  from: day.exactOptional(),
-  to: day.exactOptional(),
-  /** Its part of the included pages or of the minimum, which the lease lacks on the other days. */
-  black: clicks.exactOptional(),
-  color: clicks.exactOptional(),
-});
-const minimum = clicks.meta(
-  note(
-    "clicks owed in each `includedPeriod` even if unused",
-    "clics dus par `includedPeriod`, même non utilisés",
-  ),
-);
+const poolMember = z
+  .strictObject({
+    device: params.shape.printer,
+    from: day.exactOptional(),
+    to: day.exactOptional(),
+    black: clicks
+      .exactOptional()
+      .describe("Its part of the included pages or of the minimum, which the lease lacks on the other days."),
+    color: clicks.exactOptional(),
+  })
+  .describe("A machine of a pool, with its first and last day if it joined later or left earlier.");
+const minimum = clicks.describe("Clicks owed in each `includedPeriod` even if unused.");
 
 const termsChange = z.strictObject({
   lessor: label.exactOptional(),
   reference: label.exactOptional(),
-  /** The lessor's number of the device, where invoices do not give its serial number. */
-  machine: label.exactOptional(),
+  machine: label
+    .exactOptional()
+    .describe("The lessor's number of the device, where invoices do not give its serial number."),
   starts: day.exactOptional(),
   ends: day.exactOptional(),
   noticeMonths: z.int().min(0).max(24).exactOptional(),
-  /** Ends the reminder on the home page, until `ends` changes. */
-  endSettled: z.boolean().exactOptional(),
+  endSettled: z
+    .boolean()
+    .exactOptional()
+    .describe("Ends the reminder on the home page, until `ends` changes."),
   rent: price(maxRent).meta(beforeVat).exactOptional(),
   rentPeriod: z.enum(leasePeriods).exactOptional(),
   blackIncluded: clicks.exactOptional(),
@@ -95,12 +89,7 @@ const termsChange = z.strictObject({
   pool: z
     .array(poolMember)
     .max(maxPoolSize)
-    .meta(
-      note(
-        "the other machines, whose counters are added",
-        "les autres appareils, dont les compteurs s'ajoutent",
-      ),
-    )
+    .describe("The other machines, whose counters are added.")
     .exactOptional(),
   blackPerThousand: perThousand.exactOptional(),
   colorPerThousand: perThousand.exactOptional(),
@@ -108,43 +97,25 @@ const termsChange = z.strictObject({
     .int()
     .min(0)
     .max(maxReadingShiftDays)
-    .meta(
-      note(
-        "how many days early or late the lessor may read the counters",
-        "l'avance ou le retard, en jours, admis pour les relevés du loueur",
-      ),
-    )
+    .describe("How many days early or late the lessor may read the counters.")
     .exactOptional(),
   trueUpMonths: z
     .int()
     .min(0)
     .max(24)
-    .meta(
-      note(
-        "the months between true-ups, until which the lessor may be ahead",
-        "les mois entre deux régularisations, d'ici lesquelles le loueur peut être en avance",
-      ),
-    )
+    .describe("The months between true-ups, until which the lessor may be ahead.")
     .exactOptional(),
   a3: z.enum(a3Rules).exactOptional(),
-  /** The price of 500 sheets. */
-  ream: price(100_000_000).meta(beforeVat).exactOptional(),
-  vat: z
-    .int()
-    .min(0)
-    .max(1000)
-    .meta(note("VAT that is not recovered, in permille", "TVA non récupérée, en pour mille"))
-    .exactOptional(),
+  ream: price(100_000_000).meta(beforeVat).exactOptional().describe("The price of 500 sheets."),
+  vat: z.int().min(0).max(1000).describe("VAT that is not recovered, in permille.").exactOptional(),
   pricesFrom: day
-    .meta(
-      note(
-        "the first day of the given rent and click prices; without it, they correct the latest ones",
-        "le premier jour du loyer et des prix indiqués ; sinon, ils corrigent les plus récents",
-      ),
-    )
+    .describe("The first day of the given rent and click prices; without it, they correct the latest ones.")
     .exactOptional(),
-  /** The prices before each revision, the oldest first. Replaces the whole list. */
-  earlierPrices: z.array(earlierPrices).max(maxRevisions).exactOptional(),
+  earlierPrices: z
+    .array(earlierPrices)
+    .max(maxRevisions)
+    .exactOptional()
+    .describe("The prices before each revision, the oldest first. Replaces the whole list."),
   version: version.exactOptional(),
 });
 
@@ -187,62 +158,77 @@ const account = z.object({
     z.object({
       kind: counterKind,
       ...period,
-      /** Net of credit notes. */
-      billed: z.int(),
-      /** What the machines counted on the invoices' days. `most` is absent if the readings set no bound. */
-      least: z.int(),
+      billed: z.int().describe("Net of credit notes."),
+      least: z
+        .int()
+        .describe(
+          "What the machines counted on the invoices' days. `most` is absent if the readings set no bound.",
+        ),
       most: z.int().exactOptional(),
-      /** The clicks that are due though nobody made them. */
-      unused: z.int(),
-      /** Of `billed`, the estimates and advances that no real reading has settled yet. */
-      provisional: z.int(),
+      unused: z.int().describe("The clicks that are due though nobody made them."),
+      provisional: z
+        .int()
+        .describe("Of `billed`, the estimates and advances that no real reading has settled yet."),
       excess: z.int(),
     }),
   ),
-  /** The rent billed, net of credit notes, and the lease's for the same days. */
-  rent: z.object({ billed: moneyOut, due: moneyOut }),
-  /** The days up to the last invoice for which no clicks were entered. */
-  missing: z.array(z.object(period)),
-  /** All that is provably billed too much and not yet credited, before VAT. */
-  amount: moneyOut,
+  rent: z
+    .object({ billed: moneyOut, due: moneyOut })
+    .describe("The rent billed, net of credit notes, and the lease's for the same days."),
+  missing: z
+    .array(z.object(period))
+    .describe("The days up to the last invoice for which no clicks were entered."),
+  amount: moneyOut.describe("All that is provably billed too much and not yet credited, before VAT."),
 });
 
 const figures = z.object({
-  /** The running account of all kept invoices. Absent while there is none. */
-  account: account.exactOptional(),
-  /** The invoices of the last twelve billed months that are `over`, or else those that are `above`. */
+  account: account
+    .exactOptional()
+    .describe("The running account of all kept invoices. Absent while there is none."),
   overbilled: z
     .object({ verdict: z.enum(["over", "above"]), count: z.int(), amount: moneyOut })
-    .exactOptional(),
-  /** The known days of the last twelve months. Absent while there is none. */
+    .exactOptional()
+    .describe(
+      "The invoices of the last twelve billed months that are `over`, or else those that are `above`.",
+    ),
   cost: z
     .object({
       ...period,
-      /** `total`: the device tells only its total, which is split as its jobs are. `jobs`: it has no readings. */
-      basis: z.enum(["counters", "total", "jobs"]),
-      /** Set if a reset or a changed board hides some pages. */
-      hasBreak: z.boolean(),
+      basis: z
+        .enum(["counters", "total", "jobs"])
+        .describe(
+          "`total`: the device tells only its total, which is split as its jobs are. `jobs`: it has no readings.",
+        ),
+      hasBreak: z.boolean().describe("Set if a reset or a changed board hides some pages."),
       clicks: bothClicks,
       total: moneyOut,
       perPage: bothPrices.exactOptional(),
-      /** What twelve months from the same day are expected to cost, while fewer are known. */
       year: z
         .object({
           ...period,
           clicks: bothClicks,
           total: moneyOut,
           perPage: bothPrices.exactOptional(),
-          /** Set while July and August are assumed idle: the total if they are like the other months. */
-          totalWithSummer: moneyOut.exactOptional(),
+          totalWithSummer: moneyOut
+            .exactOptional()
+            .describe(
+              "Set while July and August are assumed idle: the total if they are like the other months.",
+            ),
         })
-        .exactOptional(),
-      /** The titles of a pool's machines whose pages are unknown on some of these days. */
-      unread: z.array(z.string()).exactOptional(),
-      /** The figure of the costs report for the same days. Absent for an operator who is limited to sites. */
-      charged: moneyOut.exactOptional(),
+        .exactOptional()
+        .describe("What twelve months from the same day are expected to cost, while fewer are known."),
+      unread: z
+        .array(z.string())
+        .exactOptional()
+        .describe("The titles of a pool's machines whose pages are unknown on some of these days."),
+      charged: moneyOut
+        .exactOptional()
+        .describe(
+          "The figure of the costs report for the same days. Absent for an operator who is limited to sites.",
+        ),
     })
-    .exactOptional(),
-  /** The current period of included pages. */
+    .exactOptional()
+    .describe("The known days of the last twelve months. Absent while there is none."),
   use: z
     .object({
       ...period,
@@ -250,7 +236,8 @@ const figures = z.object({
       used: bothClicks,
       forecast: bothClicks.extend({ extra: moneyOut }).exactOptional(),
     })
-    .exactOptional(),
+    .exactOptional()
+    .describe("The current period of included pages."),
 });
 export type LeaseFigures = z.output<typeof figures>;
 
@@ -259,8 +246,7 @@ export const leaseEnd = z.object({
   title: z.string(),
   stage: z.enum(leaseStages),
   ends: z.iso.date(),
-  /** The last day for giving notice. */
-  noticeBy: z.iso.date(),
+  noticeBy: z.iso.date().describe("The last day for giving notice."),
 });
 export type LeaseEnd = z.output<typeof leaseEnd>;
 
@@ -269,44 +255,30 @@ const lease = z
     ...leaseEnd.shape,
     version: z.int(),
     terms,
-    /** The titles of its machines, if it has several. */
-    machines: z.array(z.string()).exactOptional(),
-    /** Only `black` for a printer without colour. */
-    kinds: z.array(z.enum(clickKinds)),
-    /** What people are charged for one A4 side with its sheet. */
-    prices: bothPrices.exactOptional(),
+    machines: z.array(z.string()).exactOptional().describe("The titles of its machines, if it has several."),
+    kinds: z.array(z.enum(clickKinds)).describe("Only `black` for a printer without colour."),
+    prices: bothPrices.exactOptional().describe("What people are charged for one A4 side with its sheet."),
     ...figures.shape,
   })
   .meta({ id: "Lease" });
 export type LeaseView = z.output<typeof lease>;
 
-/** Either the clicks, or both indexes, or all three. For a pool, the sums of its machines. */
-const typedCounter = z.strictObject({
-  clicks: signedClicks
-    .meta(
-      note(
-        "with the included ones; negative if a true-up gives clicks back",
-        "forfait compris ; négatif si une régularisation rend des clics",
-      ),
-    )
-    .exactOptional(),
-  charged: signedClicks
-    .meta(note("the clicks charged for beyond the included ones", "les clics facturés au-delà du forfait"))
-    .exactOptional(),
-  oldIndex: clicks.exactOptional(),
-  newIndex: clicks.exactOptional(),
-});
+const typedCounter = z
+  .strictObject({
+    clicks: signedClicks
+      .describe("With the included ones; negative if a true-up gives clicks back.")
+      .exactOptional(),
+    charged: signedClicks.describe("The clicks charged for beyond the included ones.").exactOptional(),
+    oldIndex: clicks.exactOptional(),
+    newIndex: clicks.exactOptional(),
+  })
+  .describe("Either the clicks, or both indexes, or all three. For a pool, the sums of its machines.");
 export type TypedCounter = z.output<typeof typedCounter>;
 
 const invoice = z.strictObject({
   kind: z
     .enum(invoiceKinds)
-    .meta(
-      note(
-        "omit it for a real reading. A credit note has the days of the invoice that it corrects",
-        "à omettre pour un relevé réel. Un avoir porte les dates de la facture qu'il corrige",
-      ),
-    )
+    .describe("Omit it for a real reading. A credit note has the days of the invoice that it corrects.")
     .exactOptional(),
   number: z.string().trim().min(1).max(64).exactOptional(),
   from: day,
@@ -316,11 +288,12 @@ const invoice = z.strictObject({
   blackPerThousand: perThousand.exactOptional(),
   colorPerThousand: perThousand.exactOptional(),
   rent: price(maxRent).meta(beforeVat).exactOptional(),
-  /** The days of the rent, if the invoice gives them. */
-  rentFrom: day.exactOptional(),
+  rentFrom: day.exactOptional().describe("The days of the rent, if the invoice gives them."),
   rentTo: day.exactOptional(),
-  /** What a credit note gives back besides its clicks and its rent. */
-  refund: price(maxRent).meta(beforeVat).exactOptional(),
+  refund: price(maxRent)
+    .meta(beforeVat)
+    .exactOptional()
+    .describe("What a credit note gives back besides its clicks and its rent."),
 });
 export type TypedInvoice = z.output<typeof invoice>;
 
@@ -334,10 +307,8 @@ const invoiceOut = invoice.extend({
 const draft = z
   .object({
     invoice: invoiceOut.extend({ from: z.iso.date().exactOptional(), to: z.iso.date().exactOptional() }),
-    /** The file's lines from which the figures come. */
-    sources: z.array(z.string()),
-    /** A sentence for each thing that was not understood or not taken. */
-    problems: z.array(z.string()),
+    sources: z.array(z.string()).describe("The file's lines from which the figures come."),
+    problems: z.array(z.string()).describe("A sentence for each thing that was not understood or not taken."),
     unused: unusedSentences.exactOptional(),
   })
   .meta({ id: "InvoiceDraft" });
@@ -349,54 +320,52 @@ const check = z
     id: z.string(),
     invoice: invoiceOut,
     verdict,
-    /** The verdict in words. */
-    title: z.string(),
-    /** What was provably billed too much and is not yet credited, before VAT. */
-    amount: moneyOut,
+    title: z.string().describe("The verdict in words."),
+    amount: moneyOut.describe("What was provably billed too much and is not yet credited, before VAT."),
     counters: z.array(
       z.object({
         kind: counterKind,
         billed: z.int(),
-        /** The least and the most that the device made. `most` is absent if the readings set no bound. */
-        least: z.int(),
+        least: z
+          .int()
+          .describe(
+            "The least and the most that the device made. `most` is absent if the readings set no bound.",
+          ),
         most: z.int().exactOptional(),
         verdict,
         excess: z.int(),
-        /** Of the excess, the clicks that an earlier invoice has billed. */
-        twice: z.int(),
-        /** The clicks that credit notes gave back. */
-        credited: z.int(),
+        twice: z.int().describe("Of the excess, the clicks that an earlier invoice has billed."),
+        credited: z.int().describe("The clicks that credit notes gave back."),
         included: z.int(),
         amount: moneyOut,
-        /** The same without what is allowed for A3 sides and unread hours, if that changes them. */
         onCounter: z
           .object({ least: z.int(), most: z.int().exactOptional(), excess: z.int(), amount: moneyOut })
-          .exactOptional(),
+          .exactOptional()
+          .describe("The same without what is allowed for A3 sides and unread hours, if that changes them."),
         sentence: z.string(),
       }),
     ),
-    /** The rent and the prices of 1,000 clicks, where the invoice gives them. */
-    prices: z.array(
-      z.object({
-        kind: z.enum([...clickKinds, "rent"]),
-        billed: moneyOut,
-        /** 0 if the lease does not say. */
-        agreed: moneyOut,
-        days: z.object(period).exactOptional(),
-        rentPeriod: z.enum(leasePeriods).exactOptional(),
-        verdict,
-        doubt: z.enum(priceDoubts).exactOptional(),
-        /** Of `amount`, the rent of days that earlier invoices have billed. */
-        twice: moneyOut.exactOptional(),
-        amount: moneyOut,
-        sentence: z.string(),
-      }),
-    ),
+    prices: z
+      .array(
+        z.object({
+          kind: z.enum([...clickKinds, "rent"]),
+          billed: moneyOut,
+          agreed: moneyOut.describe("0 if the lease does not say."),
+          days: z.object(period).exactOptional(),
+          rentPeriod: z.enum(leasePeriods).exactOptional(),
+          verdict,
+          doubt: z.enum(priceDoubts).exactOptional(),
+          twice: moneyOut
+            .exactOptional()
+            .describe("Of `amount`, the rent of days that earlier invoices have billed."),
+          amount: moneyOut,
+          sentence: z.string(),
+        }),
+      )
+      .describe("The rent and the prices of 1,000 clicks, where the invoice gives them."),
     doubts: z.array(z.enum(invoiceDoubts)),
-    /** The difference and the doubts as sentences. */
-    notes: z.array(z.string()),
-    /** What the operator can do next. The PDF leaves it out. */
-    advice: z.array(z.string()),
+    notes: z.array(z.string()).describe("The difference and the doubts as sentences."),
+    advice: z.array(z.string()).describe("What the operator can do next. The PDF leaves it out."),
   })
   .meta({ id: "InvoiceCheck" });
 export type InvoiceCheckView = z.output<typeof check>;

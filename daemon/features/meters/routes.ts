@@ -6,17 +6,19 @@ import { meterReading } from "#http/schemas/meter-reading.ts";
 
 const maxListedReadings = 5_000;
 
-/** A printer's name, or `copier:NAME`. */
-const printer = z.string().min(1).max(200).exactOptional();
+const printer = z.string().min(1).max(200).exactOptional().describe("A printer's name, or `copier:NAME`.");
 const day = z.iso.date().exactOptional();
 
 const reading = meterReading
   .extend({
-    /** The number and the hash of its row in the ledger's chain. */
-    row: z.int(),
+    row: z.int().describe("The number and the hash of its row in the ledger's chain."),
     hash: z.string(),
-    /** The pages since the device's previous reading in the list; or `break`, why they are unknown. */
-    pages: z.int().exactOptional(),
+    pages: z
+      .int()
+      .exactOptional()
+      .describe(
+        "The pages since the device's previous reading in the list; or `break`, why they are unknown.",
+      ),
     break: z.enum(meterBreakCauses).exactOptional(),
   })
   .meta({ id: "MeterReading" });
@@ -27,12 +29,10 @@ const toner = z
     printer: z.string(),
     name: z.string(),
     colors: z.array(z.string()).readonly(),
-    /** The level in percent on `day`, and the days that it lasts from then. */
-    level: z.int(),
+    level: z.int().describe("The level in percent on `day`, and the days that it lasts from then."),
     day: z.iso.date(),
     days: z.int().exactOptional(),
-    /** The day on which the cartridge was first seen, and the pages since. */
-    since: z.iso.date(),
+    since: z.iso.date().describe("The day on which the cartridge was first seen, and the pages since."),
     pages: z.int(),
     toOrder: z.boolean(),
     mailedOn: day,
@@ -49,12 +49,12 @@ export const routes = defineRoutes("books", {
       printer,
       from: day,
       to: day,
-      /** In place of `from` and `to`: each device's last reading up to this day. */
-      day,
+      day: day.describe("In place of `from` and `to`: each device's last reading up to this day."),
       limit: z.coerce.number().int().min(1).max(maxListedReadings).default(1_000),
     }),
-    /** The newest `limit` readings, oldest first. `more` says that others were left out. */
-    answer: z.object({ readings: z.array(reading), more: z.boolean() }),
+    answer: z
+      .object({ readings: z.array(reading), more: z.boolean() })
+      .describe("The newest `limit` readings, oldest first. `more` says that others were left out."),
   },
   "GET /api/v1/toner": {
     summary: { en: "How many days each toner lasts", fr: "Le nombre de jours restant à chaque toner" },

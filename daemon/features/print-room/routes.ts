@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { OrderId } from "#domain/ids.ts";
 import { orderStates } from "#domain/jobs/print-room-order.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
 import { amount, jobRef, moneyOut, purse, text, time, version } from "#http/schemas/shapes.ts";
@@ -16,11 +16,11 @@ const roomView = z
 
 const orderFields = {
   copies: z.int().min(1).max(9_999),
-  /** One of the print room's papers. If omitted, the document's own paper is used. */
-  paper: text.exactOptional(),
+  paper: text
+    .exactOptional()
+    .describe("One of the print room's papers. If omitted, the document's own paper is used."),
   binding: text.exactOptional(),
-  /** The day on which the order is needed. */
-  due: z.iso.date().exactOptional(),
+  due: z.iso.date().exactOptional().describe("The day on which the order is needed."),
   note: z.string().trim().max(1_000).exactOptional(),
 };
 
@@ -31,26 +31,34 @@ const myOrderView = z
     title: z.string(),
     ...orderFields,
     state: z.enum(orderStates),
-    /** The quoted price. It is the final charge, less the value of what is `offered`. */
-    price: moneyOut.exactOptional(),
-    /** In the owner's list, for a quoted order: what quotas would offer of it. */
-    offer: offerView.exactOptional(),
-    /** The same if the owner's credit pays, whoever is preset to. */
-    offerOnCredit: offerView.exactOptional(),
-    /** In the owner's list, for a quoted order: the purses with which accepting it would be refused. */
+    price: moneyOut
+      .exactOptional()
+      .describe("The quoted price. It is the final charge, less the value of what is `offered`."),
+    offer: offerView
+      .exactOptional()
+      .describe("In the owner's list, for a quoted order: what quotas would offer of it."),
+    offerOnCredit: offerView
+      .exactOptional()
+      .describe("The same if the owner's credit pays, whoever is preset to."),
     refusals: z
       .array(
         z.object({ purse, code: z.string(), sentence: z.string(), whereToPay: z.string().exactOptional() }),
       )
-      .exactOptional(),
-    /** For an accepted order: what is offered of it. */
-    offered: offeredUse.exactOptional(),
-    /** The budget that pays an accepted order, or the establishment. Absent if it is the user's credit. */
-    purse: purse.exactOptional(),
-    /** What a stopped print made of the order, and what was charged for that. */
-    part: z.object({ impressions: z.number().int(), charged: moneyOut }).exactOptional(),
-    /** The print room's reply to the user. */
-    answer: z.string().exactOptional(),
+      .exactOptional()
+      .describe(
+        "In the owner's list, for a quoted order: the purses with which accepting it would be refused.",
+      ),
+    offered: offeredUse.exactOptional().describe("For an accepted order: what is offered of it."),
+    purse: purse
+      .exactOptional()
+      .describe(
+        "The budget that pays an accepted order, or the establishment. Absent if it is the user's credit.",
+      ),
+    part: z
+      .object({ impressions: z.number().int(), charged: moneyOut })
+      .exactOptional()
+      .describe("What a stopped print made of the order, and what was charged for that."),
+    answer: z.string().exactOptional().describe("The print room's reply to the user."),
     at: time,
     changedAt: time,
   })
@@ -59,28 +67,30 @@ export type MyOrderView = z.output<typeof myOrderView>;
 
 const orderView = myOrderView
   .extend({
-    /** Set if its print stopped half-way. Refusing the order then cancels the rest. */
-    stopped: z.boolean().exactOptional(),
+    stopped: z
+      .boolean()
+      .exactOptional()
+      .describe("Set if its print stopped half-way. Refusing the order then cancels the rest."),
     login: z.string(),
     name: z.string(),
-    /** The list price at the first of `printers`; absent if the document cannot be priced. */
-    estimate: moneyOut.exactOptional(),
-    /** True if the box cannot draw the pages, so that their colour is estimated. */
-    colorEstimated,
-    /** Printed sides over all copies. */
-    impressions: z.int().exactOptional(),
-    /** Printers that can print the order now, the cheapest faithful one first. */
-    printers: z.array(z.string()),
-    /** What each of them would change in the print, or why no printer can make it. */
-    notes: z.array(z.string()),
+    estimate: moneyOut
+      .exactOptional()
+      .describe("The list price at the first of `printers`; absent if the document cannot be priced."),
+    colorEstimated: colorEstimated.describe(
+      "True if the box cannot draw the pages, so that their colour is estimated.",
+    ),
+    impressions: z.int().exactOptional().describe("Printed sides over all copies."),
+    printers: z
+      .array(z.string())
+      .describe("Printers that can print the order now, the cheapest faithful one first."),
+    notes: z
+      .array(z.string())
+      .describe("What each of them would change in the print, or why no printer can make it."),
     resizedAt: z
       .array(z.object({ printer: z.string(), effect: z.string() }))
       .exactOptional()
-      .meta(
-        note(
-          "Printers at which the document would change size, each with the `effect` that agrees to it",
-          "Imprimantes où le document changerait de format, avec l'`effect` qui l'accepte",
-        ),
+      .describe(
+        "Printers at which the document would change size, each with the `effect` that agrees to it.",
       ),
   })
   .meta({ id: "Order" });
@@ -193,10 +203,14 @@ export const routes = defineRoutes("jobs", {
     params,
     body: z.strictObject({
       price: amount.exactOptional(),
-      /** What the user was told to pay of `price`, after offered pages. Refused if that has changed. */
-      shown: amount.exactOptional(),
-      /** Who pays. Defaults to the purse chosen for the document, or else the preset one. */
-      purse: purse.exactOptional(),
+      shown: amount
+        .exactOptional()
+        .describe(
+          "What the user was told to pay of `price`, after offered pages. Refused if that has changed.",
+        ),
+      purse: purse
+        .exactOptional()
+        .describe("Who pays. Defaults to the purse chosen for the document, or else the preset one."),
     }),
     answer: myOrderView,
   },

@@ -1,6 +1,6 @@
 // Routes by which people choose what is done with their scans, and connect their cloud folder.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 
 const preferencesView = z
   .object({
@@ -8,10 +8,13 @@ const preferencesView = z
     dropsBlankPages: z.boolean(),
     turnsPages: z.boolean(),
     prefersCloud: z.boolean(),
-    /** `place` is the folder's path in Nextcloud, or its WebDAV address. */
-    cloud: z.object({ kind: z.enum(["nextcloud", "webdav"]), place: z.string() }).exactOptional(),
-    /** Whether the site offers text recognition, and whether this box has the programs for it. */
-    recognition: z.enum(["off", "no-program", "on"]),
+    cloud: z
+      .object({ kind: z.enum(["nextcloud", "webdav"]), place: z.string() })
+      .exactOptional()
+      .describe("`place` is the folder's path in Nextcloud, or its WebDAV address."),
+    recognition: z
+      .enum(["off", "no-program", "on"])
+      .describe("Whether the site offers text recognition, and whether this box has the programs for it."),
     nextcloud: z.enum(["off", "signed-out", "signed-in"]),
     cloudServers: z.array(z.string()),
   })
@@ -29,7 +32,7 @@ const cloudFolder = z.discriminatedUnion("kind", [
       .min(1)
       .max(200)
       .regex(/^[^:]*$/),
-    password: z.string().min(1).max(200).meta(note("an app password", "un mot de passe d'application")),
+    password: z.string().min(1).max(200).describe("An app password."),
   }),
 ]);
 export type TypedCloudFolder = z.output<typeof cloudFolder>;

@@ -6,7 +6,7 @@ import { cutReasons, scanProblems, scanSizes, scanTargets } from "#domain/jobs/s
 import { scanDoubts } from "#domain/jobs/scans/scan-owner.ts";
 import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
 import { recognitionStates } from "#domain/jobs/scans/scan-recognition.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
 import {
   done,
@@ -31,10 +31,8 @@ const scannerView = z
     terminal: z.string().exactOptional(),
     escl: z.string().exactOptional(),
     mail: z.string().exactOptional(),
-    /** Whether the scanner has an FTP password. */
-    ftp: z.boolean(),
-    /** The scanner sends Internet faxes through this box. */
-    ifax: z.literal(true).exactOptional(),
+    ftp: z.boolean().describe("Whether the scanner has an FTP password."),
+    ifax: z.literal(true).exactOptional().describe("The scanner sends Internet faxes through this box."),
   })
   .meta({ id: "Scanner" });
 export type ScannerView = z.output<typeof scannerView>;
@@ -54,12 +52,13 @@ const scanningView = z
       .exactOptional(),
     mailBytes: z.int(),
     searchable: z.boolean(),
-    /** Whether this box has the programs for text recognition. */
-    canRecognize: z.boolean(),
+    canRecognize: z.boolean().describe("Whether this box has the programs for text recognition."),
     cloudServers: z.array(z.string()),
     recipients: z.array(z.string()),
-    /** The address at which scanners reach this box by FTP. Absent if FTP is not configured. */
-    ftp: z.string().exactOptional(),
+    ftp: z
+      .string()
+      .exactOptional()
+      .describe("The address at which scanners reach this box by FTP. Absent if FTP is not configured."),
     version,
   })
   .meta({ id: "Scanning" });
@@ -73,25 +72,32 @@ const scanView = z
     at: time,
     bytes: z.int(),
     pages: z.int().exactOptional(),
-    /** The scan is incomplete: its end is missing. */
-    cut: z.literal(true).exactOptional(),
+    cut: z.literal(true).exactOptional().describe("The scan is incomplete: its end is missing."),
     cutReason: z.enum(cutReasons).exactOptional(),
     to: target.exactOptional(),
-    /** The recipient, if the scan is sent as an Internet fax. */
-    faxTo: z.string().exactOptional(),
-    /** The other address that the scan is on its way to, and those that have got it. Only for its owner. */
-    mailTo: z.string().exactOptional(),
+    faxTo: z.string().exactOptional().describe("The recipient, if the scan is sent as an Internet fax."),
+    mailTo: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The other address that the scan is on its way to, and those that have got it. Only for its owner.",
+      ),
     sentTo: z.array(z.string()).exactOptional(),
-    /** How far text recognition is, or why the scan stays as it came. */
-    recognition: z.enum(recognitionStates).exactOptional(),
+    recognition: z
+      .enum(recognitionStates)
+      .exactOptional()
+      .describe("How far text recognition is, or why the scan stays as it came."),
     textLayer: z
       .object({ words: z.int(), droppedPages: z.int(), turnedPages: z.int(), pdfA: z.boolean() })
       .exactOptional(),
-    /** Why the delivery failed. `nextAt` is the time of the next attempt. */
-    problem: z.enum(scanProblems).exactOptional(),
+    problem: z
+      .enum(scanProblems)
+      .exactOptional()
+      .describe("Why the delivery failed. `nextAt` is the time of the next attempt."),
     nextAt: time.exactOptional(),
-    /** When the scan was delivered. The box no longer has the document after that. */
-    arrivedAt: time.exactOptional(),
+    arrivedAt: time
+      .exactOptional()
+      .describe("When the scan was delivered. The box no longer has the document after that."),
   })
   .meta({ id: "Scan" });
 export type ScanView = z.output<typeof scanView>;
@@ -112,25 +118,34 @@ const kioskScanView = z
     targets: z.array(target),
     to: target.exactOptional(),
     mailBytes: z.int(),
-    /** `ready` means that the scan is complete, and waits for the user to send or discard it. */
-    state: z.enum(["scanning", "ready", "done", "failed"]).exactOptional(),
+    state: z
+      .enum(["scanning", "ready", "done", "failed"])
+      .exactOptional()
+      .describe("`ready` means that the scan is complete, and waits for the user to send or discard it."),
     price: moneyOut.exactOptional(),
     offer: offerView.exactOptional(),
-    /**
-     * The pages are charged from the copier's own page counters, so they are charged even if the scan is
-     * discarded.
-     */
-    counted: z.literal(true).exactOptional(),
+    counted: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The pages are charged from the copier's own page counters, so they are charged even if the scan is discarded.",
+      ),
     pages: z.int().exactOptional(),
     bytes: z.int().exactOptional(),
     cut: z.literal(true).exactOptional(),
     cutReason: z.enum(cutReasons).exactOptional(),
-    /**
-     * Id of the last scan that the user started on the scanner's own panel, if its upload was interrupted.
-     */
-    cutUpload: z.string().exactOptional(),
-    /** True if a scanner next to this terminal can send scans that are started on the scanner's own panel. */
-    uploads: z.literal(true).exactOptional(),
+    cutUpload: z
+      .string()
+      .exactOptional()
+      .describe(
+        "Id of the last scan that the user started on the scanner's own panel, if its upload was interrupted.",
+      ),
+    uploads: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "True if a scanner next to this terminal can send scans that are started on the scanner's own panel.",
+      ),
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "KioskScan" });
@@ -165,12 +180,7 @@ export const routes = defineRoutes("terminals", {
             .string()
             .trim()
             .max(400)
-            .meta(
-              note(
-                "//server/share/{login}, or {home} for each person's home folder; empty: no folders",
-                "//serveur/partage/{login}, ou {home} pour le dossier personnel de chacun ; vide : aucun dossier",
-              ),
-            ),
+            .describe("//server/share/{login}, or {home} for each person's home folder; empty: no folders."),
           servers: z
             .array(
               z
@@ -181,12 +191,7 @@ export const routes = defineRoutes("terminals", {
             )
             .max(50)
             .exactOptional()
-            .meta(
-              note(
-                "with {home}: the file servers that hold home folders",
-                "avec {home} : les serveurs des dossiers personnels",
-              ),
-            ),
+            .describe("With {home}: the file servers that hold home folders."),
           user: z
             .string()
             .trim()
@@ -198,10 +203,8 @@ export const routes = defineRoutes("terminals", {
         .exactOptional(),
       mailBytes: z.int().min(100_000).max(50_000_000).exactOptional(),
       searchable: z.boolean().exactOptional(),
-      cloudServers: allowList.meta(note("allowed WebDAV servers", "serveurs WebDAV autorisés")),
-      recipients: allowList.meta(
-        note("allowed mail domains and addresses", "domaines et adresses e-mail autorisés"),
-      ),
+      cloudServers: allowList.describe("Allowed WebDAV servers."),
+      recipients: allowList.describe("Allowed mail domains and addresses."),
       version: version.exactOptional(),
     }),
     answer: scanningView,
@@ -217,17 +220,11 @@ export const routes = defineRoutes("terminals", {
     params: scannerParams,
     body: z.strictObject({
       title: optionalText,
-      address: optionalText.meta(
-        note("the scanner's host name or IP address", "nom d'hôte ou adresse IP du scanner"),
-      ),
+      address: optionalText.describe("The scanner's host name or IP address."),
       terminal: z.union([z.literal(""), terminalName]).exactOptional(),
       escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
       mail: email.exactOptional(),
-      password: z
-        .string()
-        .max(200)
-        .exactOptional()
-        .meta(note("the scanner's FTP password", "mot de passe FTP du scanner")),
+      password: z.string().max(200).exactOptional().describe("The scanner's FTP password."),
       ifax: z.boolean().exactOptional(),
     }),
     answer: scannerView,
@@ -263,8 +260,12 @@ export const routes = defineRoutes("terminals", {
         scanView.extend({
           login: z.string().exactOptional(),
           userName: z.string().exactOptional(),
-          /** Why the scan is nobody's, and the logins of its sender and of who was signed in then. */
-          doubt: z.enum(scanDoubts).exactOptional(),
+          doubt: z
+            .enum(scanDoubts)
+            .exactOptional()
+            .describe(
+              "Why the scan is nobody's, and the logins of its sender and of who was signed in then.",
+            ),
           sender: z.string().exactOptional(),
           near: z.array(z.string()).exactOptional(),
         }),
@@ -304,13 +305,13 @@ export const routes = defineRoutes("terminals", {
     answer: z.object({
       scans: z.array(scanView),
       unclaimed: z.array(scanView),
-      /** A scan from around the time of the user's sign-in waits for the desk. */
-      mayWaitAtDesk: z.literal(true).exactOptional(),
-      /** The destinations that the signed-in user may choose. */
-      targets: z.array(target),
+      mayWaitAtDesk: z
+        .literal(true)
+        .exactOptional()
+        .describe("A scan from around the time of the user's sign-in waits for the desk."),
+      targets: z.array(target).describe("The destinations that the signed-in user may choose."),
       mailBytes: z.int(),
-      /** The mail domains and addresses to which scans may be sent. */
-      recipients: z.array(z.string()),
+      recipients: z.array(z.string()).describe("The mail domains and addresses to which scans may be sent."),
     }),
   },
   "GET /api/v1/me/scans/{scan}/document": {
@@ -334,11 +335,7 @@ export const routes = defineRoutes("terminals", {
     params,
     body: z.strictObject({
       to: target,
-      address: z
-        .email()
-        .max(254)
-        .exactOptional()
-        .meta(note("with mail: another recipient", "avec mail : un autre destinataire")),
+      address: z.email().max(254).exactOptional().describe("with mail: another recipient."),
     }),
     answer: scanView,
   },
@@ -401,8 +398,10 @@ export const routes = defineRoutes("terminals", {
       scanner: scannerParams.shape.scanner,
       color: z.enum(["color", "grey"]),
       duplex: z.boolean(),
-      /** The size to scan. The default, `any`, scans the whole glass or feeder area. */
-      size: z.enum(scanSizes).exactOptional(),
+      size: z
+        .enum(scanSizes)
+        .exactOptional()
+        .describe("The size to scan. The default, `any`, scans the whole glass or feeder area."),
       to: target,
     }),
     answer: kioskScanView,

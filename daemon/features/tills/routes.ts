@@ -42,24 +42,21 @@ const amounts = {
 const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
 
 const receiptLine = z.object({
-  /** Id of the payment's row in the ledger. */
-  id: z.string(),
+  id: z.string().describe("Id of the payment's row in the ledger."),
   receipt: z.string(),
   login: z.string(),
   name: z.string(),
   email: z.boolean(),
-  /** Negative if money was returned to the customer. */
-  amount: moneyOut,
+  amount: moneyOut.describe("Negative if money was returned to the customer."),
   form,
   at: time,
   by: z.string(),
   balance: moneyOut,
-  /** The payment was reversed. */
-  back: z.boolean(),
-  /** The receipt was already handed out, so any further copy is a duplicate. */
-  handed: z.boolean(),
-  /** The cashier may still reverse the payment, because the till has not been counted since. */
-  undo: z.boolean(),
+  back: z.boolean().describe("The payment was reversed."),
+  handed: z.boolean().describe("The receipt was already handed out, so any further copy is a duplicate."),
+  undo: z
+    .boolean()
+    .describe("The cashier may still reverse the payment, because the till has not been counted since."),
 });
 export type TillReceiptView = z.output<typeof receiptLine>;
 
@@ -68,29 +65,26 @@ const tillView = z
     name: z.string(),
     shared: sharedMark,
     title: z.string(),
-    /** Name of the box that the till belongs to. */
-    box: z.string(),
-    /** The till belongs to this box. A till takes money only at its own box. */
-    here: z.boolean(),
+    box: z.string().describe("Name of the box that the till belongs to."),
+    here: z.boolean().describe("The till belongs to this box. A till takes money only at its own box."),
     open: z
       .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
       .exactOptional(),
     held: forms,
-    /** The amount by which the cash in the till exceeds the till's limit (`mostHeld`). */
-    beyond: moneyOut,
+    beyond: moneyOut.describe(
+      "The amount by which the cash in the till exceeds the till's limit (`mostHeld`).",
+    ),
     mostHeld: moneyOut,
     mostADay: moneyOut,
     paysOut: z.boolean(),
-    /** The till is filled by a terminal's coin acceptors, and no cashier opens it. */
-    automatic: z.boolean(),
-    /** Money inserted since the last count whose owner is unknown. */
-    unclaimed: z.array(
-      z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }),
-    ),
-    /** Totals since the till was set up. */
-    ever: z.object(totals),
-    /** The till's recent receipts, newest first. */
-    receipts: z.array(receiptLine),
+    automatic: z
+      .boolean()
+      .describe("The till is filled by a terminal's coin acceptors, and no cashier opens it."),
+    unclaimed: z
+      .array(z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }))
+      .describe("Money inserted since the last count whose owner is unknown."),
+    ever: z.object(totals).describe("Totals since the till was set up."),
+    receipts: z.array(receiptLine).describe("The till's recent receipts, newest first."),
     version,
   })
   .meta({ id: "Till" });
@@ -103,28 +97,32 @@ const person = z.object({
   spendable: moneyOut,
   credit: moneyOut,
   usable: usableAmount,
-  /** The part of the person's credit that is their own money, and so can be paid out to them. */
-  own: moneyOut,
-  /** The person's debt. Absent if they owe nothing. */
-  debt: moneyOut.exactOptional(),
+  own: moneyOut.describe(
+    "The part of the person's credit that is their own money, and so can be paid out to them.",
+  ),
+  debt: moneyOut.exactOptional().describe("The person's debt. Absent if they owe nothing."),
   visit: visitBill.exactOptional(),
 });
 export type TillPersonView = z.output<typeof person>;
 
 const voucher = z.object({
   amount: moneyOut,
-  /** Only `change` is paid out. A `prepaid` voucher was sold or given, and adds credit. */
-  state: z.enum(["change", "prepaid", "used", "over"]),
-  /** The terminals whose copier it can open now. */
-  copiers: z.array(z.object({ name: z.string(), title: z.string() })),
+  state: z
+    .enum(["change", "prepaid", "used", "over"])
+    .describe("Only `change` is paid out. A `prepaid` voucher was sold or given, and adds credit."),
+  copiers: z
+    .array(z.object({ name: z.string(), title: z.string() }))
+    .describe("The terminals whose copier it can open now."),
 });
 export type TillVoucherView = z.output<typeof voucher>;
 
 const paymentResult = z.object({
   receipt: z.string(),
   balance: moneyOut,
-  /** The box is cut off from the cluster, so `balance` may be out of date. */
-  alone: z.literal(true).exactOptional(),
+  alone: z
+    .literal(true)
+    .exactOptional()
+    .describe("The box is cut off from the cluster, so `balance` may be out of date."),
   deferred: z.literal(true).exactOptional(),
 });
 
@@ -144,11 +142,12 @@ const receipt = z
     by: z.string(),
     balance: moneyOut,
     vat: vat.exactOptional(),
-    /**
-     * The VAT at further rates besides the one in `vat`. A receipt for money paid out to a customer can have
-     * several rates.
-     */
-    moreVat: z.array(vat).exactOptional(),
+    moreVat: z
+      .array(vat)
+      .exactOptional()
+      .describe(
+        "The VAT at further rates besides the one in `vat`. A receipt for money paid out to a customer can have several rates.",
+      ),
   })
   .meta({ id: "TillReceipt" });
 export type HandedReceiptView = z.output<typeof receipt>;
@@ -162,8 +161,10 @@ const line = z
     line: z.int(),
     act: z.enum(tillActs),
     receipt: z.string().exactOptional(),
-    /** How many receipt numbers were skipped just before this receipt. */
-    skipped: z.int().exactOptional(),
+    skipped: z
+      .int()
+      .exactOptional()
+      .describe("How many receipt numbers were skipped just before this receipt."),
     login: z.string().exactOptional(),
     reason: z.string().exactOptional(),
     forms: forms.partial().exactOptional(),
@@ -180,11 +181,11 @@ const line = z
       })
       .exactOptional(),
     counted: z.object({ at: time, first: z.int(), float: moneyOut, ...totals }).exactOptional(),
-    /**
-     * Only with `closings`: the sum of the differences between counted and expected money in the lines that a
-     * count or closing covers. Negative if money was missing.
-     */
-    difference: moneyOut.exactOptional(),
+    difference: moneyOut
+      .exactOptional()
+      .describe(
+        "Only with `closings`: the sum of the differences between counted and expected money in the lines that a count or closing covers. Negative if money was missing.",
+      ),
   })
   .meta({ id: "TillLine" });
 export type TillLineView = z.output<typeof line>;
@@ -207,21 +208,20 @@ export const routes = defineRoutes("books", {
     params,
     body: z.strictObject({
       title: z.string().trim().max(100).exactOptional(),
-      /** The most cash that the till may hold. 0 means no limit. */
-      mostHeld: amount.exactOptional(),
-      /**
-       * The most money that the till is allowed to take in payments per day. Applies when the till belongs to
-       * a box that has no vote in the cluster.
-       */
-      mostADay: amount.exactOptional(),
+      mostHeld: amount.exactOptional().describe("The most cash that the till may hold. 0 means no limit."),
+      mostADay: amount
+        .exactOptional()
+        .describe(
+          "The most money that the till is allowed to take in payments per day. Applies when the till belongs to a box that has no vote in the cluster.",
+        ),
       paysOut: z.boolean().exactOptional(),
-      /**
-       * Marks a till that is filled by a coin acceptor at an observer (non-voting) box. The name of such a
-       * till is `coins-` followed by the name of the coin acceptor's terminal.
-       */
-      automatic: z.literal(true).exactOptional(),
-      /** Moves the till to the box that receives this request. */
-      here: z.literal(true).exactOptional(),
+      automatic: z
+        .literal(true)
+        .exactOptional()
+        .describe(
+          "Marks a till that is filled by a coin acceptor at an observer (non-voting) box. The name of such a till is `coins-` followed by the name of the coin acceptor's terminal.",
+        ),
+      here: z.literal(true).exactOptional().describe("Moves the till to the box that receives this request."),
       version: version.exactOptional(),
     }),
     answer: tillView,
@@ -258,11 +258,11 @@ export const routes = defineRoutes("books", {
     params,
     body: z.strictObject({
       float: amount,
-      /**
-       * The part of the float (the till's starting cash) that the accountant added since the till was last
-       * counted. Defaults to the whole float if the till is empty, else to zero.
-       */
-      topped: amount.exactOptional(),
+      topped: amount
+        .exactOptional()
+        .describe(
+          "The part of the float (the till's starting cash) that the accountant added since the till was last counted. Defaults to the whole float if the till is empty, else to zero.",
+        ),
     }),
     answer: tillView,
   },

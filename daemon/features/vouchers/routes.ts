@@ -23,16 +23,14 @@ const batch = z
     amount: moneyOut.exactOptional(),
     count: z.int(),
     used: z.int(),
-    /** The total value of the batch's vouchers that have not been redeemed. */
-    open: moneyOut,
+    open: moneyOut.describe("The total value of the batch's vouchers that have not been redeemed."),
     endsAt: time.exactOptional(),
     madeAt: time,
     by: z.string(),
     creditAs: z.enum(creditOrigins),
     imported: z.boolean(),
     ended: z.boolean(),
-    /** The batch holds change that is owed to visitors. */
-    change: z.boolean(),
+    change: z.boolean().describe("The batch holds change that is owed to visitors."),
   })
   .meta({ id: "VoucherBatch" });
 export type VoucherBatchView = z.output<typeof batch>;
@@ -48,8 +46,10 @@ const listChoices = {
     field.options,
     new RegExp(`^(${voucherFields.join("|")})?(,(${voucherFields.join("|")})?)*$`),
   ),
-  /** Order of day and month, for a list whose dates could be read in both ways. */
-  dates: z.enum(dateOrders).exactOptional(),
+  dates: z
+    .enum(dateOrders)
+    .exactOptional()
+    .describe("Order of day and month, for a list whose dates could be read in both ways."),
   creditAs: z.enum(creditOrigins).exactOptional(),
 };
 
@@ -64,10 +64,11 @@ const listPreview = z
     columns: listColumns(field),
     count: z.int(),
     total: moneyOut,
-    /**
-     * The vouchers in the file, counted by value and last valid day. At most fifty such groups are listed.
-     */
-    kinds: z.array(z.object({ amount: moneyOut, ends: z.string().exactOptional(), count: z.int() })),
+    kinds: z
+      .array(z.object({ amount: moneyOut, ends: z.string().exactOptional(), count: z.int() }))
+      .describe(
+        "The vouchers in the file, counted by value and last valid day. At most fifty such groups are listed.",
+      ),
     ...skippedInputFields,
     needsApproval,
   })
@@ -89,13 +90,14 @@ export const routes = defineRoutes("books", {
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({
-      /** The batch's purpose, which is printed on the cards. */
-      title: text,
+      title: text.describe("The batch's purpose, which is printed on the cards."),
       amount,
       count: z.int().min(1).max(maxVouchersPerBatch),
       endsAt: time.exactOptional(),
-      /** `taken`, the default: the vouchers are sold. `offered`: each is a grant. */
-      creditAs: z.enum(newCreditOrigins).exactOptional(),
+      creditAs: z
+        .enum(newCreditOrigins)
+        .exactOptional()
+        .describe("`taken`, the default: the vouchers are sold. `offered`: each is a grant."),
     }),
     answer: z.object({ batch, codes: z.array(z.string()) }),
   },

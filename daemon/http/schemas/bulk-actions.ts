@@ -8,16 +8,16 @@ import { moneyOut } from "./shapes.ts";
  */
 export const maxActTargets = 500;
 
-/** Result of a bulk action. */
 export const actResult = z
   .object({
-    /** Ids of the items for which the action succeeded. */
-    done: z.array(z.string()),
+    done: z.array(z.string()).describe("Ids of the items for which the action succeeded."),
     failed: z.array(z.object({ id: z.string(), name: z.string(), sentence: z.string() })),
-    /** Total amount reserved for the released jobs. */
-    reserved: moneyOut.exactOptional(),
-    /** Ids of the jobs whose deletion can still be undone. */
-    pending: z.array(z.string()).exactOptional(),
+    reserved: moneyOut.exactOptional().describe("Total amount reserved for the released jobs."),
+    pending: z
+      .array(z.string())
+      .exactOptional()
+      .describe("Ids of the jobs whose deletion can still be undone."),
   })
+  .describe("Result of a bulk action.")
   .meta({ id: "Done" });
 export type BulkResultView = z.output<typeof actResult>;

@@ -1,7 +1,6 @@
 // The query parameters shared by all routes that return a list: paging, the column to sort by, and the words
 // to search for.
 import { z } from "zod";
-import { note } from "../route.ts";
 import { count } from "./shapes.ts";
 
 /** Limit on the rows of one page. A browser asks for a hundred, and a script for up to a thousand. */
@@ -16,30 +15,18 @@ const searchAndCursor = {
     .string()
     .max(64)
     .exactOptional()
-    .meta(
-      note(
-        "words that a row must all contain, ignoring accents and case",
-        "mots qu'une ligne doit tous contenir, sans tenir compte des accents ni de la casse",
-      ),
-    ),
+    .describe("Words that a row must all contain, ignoring accents and case."),
   after: z
     .string()
     .max(maxCursorLength)
     .exactOptional()
-    .meta(
-      note(
-        "opaque cursor: the previous page's `next`, requested with the same sort",
-        "curseur opaque : le `next` de la page précédente, demandée avec le même tri",
-      ),
-    ),
+    .describe("opaque cursor: the previous page's `next`, requested with the same sort."),
 };
 
 /** Query parameters for a list that is returned in full unless the request has one of them. */
 export const pageQuery = {
   ...searchAndCursor,
-  limit: count(maxPageSize)
-    .exactOptional()
-    .meta(note("without it, every row is listed", "sans ce paramètre, toutes les lignes sont données")),
+  limit: count(maxPageSize).exactOptional().describe("Without it, every row is listed."),
 };
 
 /** Builds the query schema of a list. `defaultSort` applies when the request names no sort order. */
@@ -52,22 +39,15 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
   return {
     sort: order
       .default(defaultSort as z.util.NoUndefined<z.output<typeof order>>)
-      .meta(
-        note(
-          "the column to sort by; a leading - reverses the order",
-          "la colonne de tri ; un - devant inverse l'ordre",
-        ),
-      ),
+      .describe("The column to sort by; a leading - reverses the order."),
     ...searchAndCursor,
     limit: count(maxPageSize).default(200),
   };
 }
 
 export const pageView = {
-  total: z
-    .int()
-    .meta(note("how many rows there are on all pages", "le nombre de lignes sur toutes les pages")),
-  next: z.string().exactOptional().meta(note("absent on the last page", "absent à la dernière page")),
+  total: z.int().describe("How many rows there are on all pages."),
+  next: z.string().exactOptional().describe("Absent on the last page."),
 };
 
 /** What an answer to `pageQuery` adds if the request had one of its parameters. */

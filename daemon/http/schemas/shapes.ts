@@ -19,7 +19,6 @@ import { usableReasons } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { maxOwnGroups } from "#domain/people/group-nesting.ts";
 import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "#domain/people/login.ts";
-import { note } from "../route.ts";
 
 /**
  * The length limit of free text. It is longer than any real name or reason, but short enough for one line of
@@ -44,6 +43,9 @@ export const passphrase = z.string().trim().min(12).max(256);
  */
 export const longText = z.string().trim().min(1).max(4_000);
 
+/** The reference puts a `unit` after the description of every field that uses the schema. */
+const moneyUnit = { unit: "In ten-thousandths of the currency unit." };
+
 /**
  * An amount of money, as an integer in ten-thousandths of the currency unit. It is below a billion currency
  * units, so that sums stay exact.
@@ -53,12 +55,10 @@ export const amount = z
   .min(-1e13)
   .max(1e13)
   .transform((value): Money => money(value))
-  .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
+  .meta(moneyUnit);
 
 /** An amount in a response. */
-export const moneyOut = z
-  .int()
-  .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
+export const moneyOut = z.int().meta(moneyUnit);
 
 const name = z.string().regex(namePattern);
 export const printerName = name.transform((value) => value as PrinterName);
@@ -68,16 +68,15 @@ export const priceName = name.transform((value) => value as PriceName);
 export const profileName = name;
 export const terminalName = name.transform((value) => value as TerminalName);
 
-/**
- * A user group's name, such as student or staff. It cannot contain `,` or `=`, because those are the
- * separators when someone types a list of groups with their price factors.
- */
 export const groupName = z
   .string()
   .trim()
   .min(1)
   .max(64)
-  .regex(/^[^,=]+$/);
+  .regex(/^[^,=]+$/)
+  .describe(
+    "A user group's name, such as student or staff. It cannot contain `,` or `=`, because those are the separators when someone types a list of groups with their price factors.",
+  );
 export const groupNames = z.array(groupName).max(maxOwnGroups);
 
 const optionalUnitName = text.exactOptional();
@@ -98,46 +97,52 @@ const budgetName = z.templateLiteral([
 /** Who pays for a job. */
 export const purse: z.ZodType<Purse, Purse> = z
   .union([z.enum(["credit", "establishment"]), budgetName])
-  .meta(
-    note(
-      "`credit`, `establishment`, or a budget: `department:NAME`, `activity:NAME`",
-      "`credit`, `establishment`, ou un budget : `department:NOM`, `activity:NOM`",
-    ),
-  );
+  .describe("`credit`, `establishment`, or a budget: `department:NAME`, `activity:NAME`.");
 
-/** A login, normalised to its stored form. */
-export const login = z.string().overwrite(normalizeLogin).min(1).max(maxLoginLength);
+export const login = z
+  .string()
+  .overwrite(normalizeLogin)
+  .min(1)
+  .max(maxLoginLength)
+  .describe("A login, normalised to its stored form.");
 
-/** A user as someone types it: a login, with or without its domain, or a mail address. */
-export const typedLogin = z.string().trim().min(1).max(maxLookupNameLength);
+export const typedLogin = z
+  .string()
+  .trim()
+  .min(1)
+  .max(maxLookupNameLength)
+  .describe("A user as someone types it: a login, with or without its domain, or a mail address.");
 
-/** A mail address, or the empty string for none. */
-export const email = z.union([z.literal(""), z.email().max(254)]);
+export const email = z
+  .union([z.literal(""), z.email().max(254)])
+  .describe("A mail address, or the empty string for none.");
 
 const laterPartId = z.string().regex(/^[0-9a-f-]{36}(-rest[1-9]\d?(-late)?|-late)$/);
 
-/** The id of a job, or of a later part of a job that stopped (`daemon/domain/jobs/job-parts.ts`). */
-export const jobId = z.union([z.uuid(), laterPartId]).transform((id) => id as JobId);
+export const jobId = z
+  .union([z.uuid(), laterPartId])
+  .transform((id) => id as JobId)
+  .describe("The id of a job, or of a later part of a job that stopped (`daemon/domain/jobs/job-parts.ts`).");
 
-/**
- * A reference to a job: its id, its number on this box, its number on another box, such as `12@north`, or
- * the number on its watermark.
- */
-export const jobRef = z.union([
-  z.uuid().transform((id) => ({ id: id.toLowerCase() as JobId })),
-  laterPartId.transform((id) => ({ id: id as JobId })),
-  z
-    .string()
-    .regex(/^[1-9]\d{0,9}(@[^@]{1,64})?$/)
-    .transform((reference) => {
-      const [digits, box] = reference.split("@", 2);
-      return { number: Number(digits), ...defined({ box }) };
-    }),
-  z
-    .string()
-    .regex(watermarkNumberPattern)
-    .transform((typed) => ({ watermark: normalizeWatermarkNumber(typed) })),
-]);
+export const jobRef = z
+  .union([
+    z.uuid().transform((id) => ({ id: id.toLowerCase() as JobId })),
+    laterPartId.transform((id) => ({ id: id as JobId })),
+    z
+      .string()
+      .regex(/^[1-9]\d{0,9}(@[^@]{1,64})?$/)
+      .transform((reference) => {
+        const [digits, box] = reference.split("@", 2);
+        return { number: Number(digits), ...defined({ box }) };
+      }),
+    z
+      .string()
+      .regex(watermarkNumberPattern)
+      .transform((typed) => ({ watermark: normalizeWatermarkNumber(typed) })),
+  ])
+  .describe(
+    "A reference to a job: its id, its number on this box, its number on another box, such as `12@north`, or the number on its watermark.",
+  );
 
 /**
  * Normalises a typed or pasted number: removes spaces and invisible characters, and turns all dashes into
@@ -155,43 +160,49 @@ const normalizeTypedNumber = (text: string): string =>
  */
 export const unroundedNumber = /^(?!\d([.,]\d+)?E\+\d+$)/i;
 
-/** Card number from a reader, or copied from the card; normalised by the box. */
 export const cardNumber = z
   .string()
   .overwrite(normalizeTypedNumber)
   .min(4)
   .max(64)
   .regex(unroundedNumber)
-  .regex(/^[\x21-\x7e]+$/);
+  .regex(/^[\x21-\x7e]+$/)
+  .describe("Card number from a reader, or copied from the card; normalised by the box.");
 
-/**
- * A user's card as that user sees it. `ends` holds the last characters of the card number. `endsAt` is the
- * time at which a temporarily lent card expires.
- */
-export const cardView = z.object({
-  id: z.string(),
-  ends: z.string().exactOptional(),
-  addedAt: z.int().exactOptional(),
-  endsAt: z.int().exactOptional(),
-});
+export const cardView = z
+  .object({
+    id: z.string(),
+    ends: z.string().exactOptional(),
+    addedAt: z.int().exactOptional(),
+    endsAt: z.int().exactOptional(),
+  })
+  .describe(
+    "A user's card as that user sees it. `ends` holds the last characters of the card number. `endsAt` is the time at which a temporarily lent card expires.",
+  );
 
-/** A code or a PIN. */
 export const digits = z
   .string()
   .overwrite(normalizeTypedNumber)
-  .regex(/^\d{4,16}$/);
+  .regex(/^\d{4,16}$/)
+  .describe("A code or a PIN.");
 
-/**
- * The PIN or password of a locked job. The limit allows any real password, but not one so long that checking
- * it is slow.
- */
-export const jobSecret = z.string().min(1).max(256);
+export const jobSecret = z
+  .string()
+  .min(1)
+  .max(256)
+  .describe(
+    "The PIN or password of a locked job. The limit allows any real password, but not one so long that checking it is slow.",
+  );
 
 /** A positive integer in a query string. */
 export const count = (max: number) => z.coerce.number().int().min(1).max(max);
 
-/** The number of seconds during which a deletion can be undone. */
-export const undoSeconds = z.coerce.number().int().min(0).max(60);
+export const undoSeconds = z.coerce
+  .number()
+  .int()
+  .min(0)
+  .max(60)
+  .describe("The number of seconds during which a deletion can be undone.");
 
 /** A boolean in a query string. */
 export const queryBoolean = z.union([
@@ -199,33 +210,36 @@ export const queryBoolean = z.union([
   z.enum(["true", "false"]).transform((value) => value === "true"),
 ]);
 
-/**
- * The version of a stored object, increased by every change. A change that sends an older version is refused.
- * Sending 0 means that the object must not exist yet.
- */
-export const version = z.int().min(0);
+export const version = z
+  .int()
+  .min(0)
+  .describe(
+    "The version of a stored object, increased by every change. A change that sends an older version is refused. Sending 0 means that the object must not exist yet.",
+  );
 
-/** The schema of a point in time, in ms since 1970. */
-export const time = z.int();
+export const time = z.int().meta({ unit: "In milliseconds since 1970." });
 
-/** Result of stopping a job that was being printed. */
 export const stoppedView = z
   .object({
     done: z.literal(true),
-    /** The job's printer. The other fields are absent until that printer has reported what it printed. */
-    printer: z.string().exactOptional(),
+    printer: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The job's printer. The other fields are absent until that printer has reported what it printed.",
+      ),
     impressions: z.int().exactOptional(),
     charged: moneyOut.exactOptional(),
     refunded: moneyOut.exactOptional(),
-    /** Nothing was printed, so the job is held again. */
-    held: z.boolean().exactOptional(),
-    /** The held job that the rest of the print became. */
-    restJob: z.string().exactOptional(),
-    /** The job will be deleted after the requested undo delay, and can be restored until then. */
-    pending: z.literal(true).exactOptional(),
-    /** The result as a message in the reader's language. */
-    sentence: z.string().exactOptional(),
+    held: z.boolean().exactOptional().describe("Nothing was printed, so the job is held again."),
+    restJob: z.string().exactOptional().describe("The held job that the rest of the print became."),
+    pending: z
+      .literal(true)
+      .exactOptional()
+      .describe("The job will be deleted after the requested undo delay, and can be restored until then."),
+    sentence: z.string().exactOptional().describe("The result as a message in the reader's language."),
   })
+  .describe("Result of stopping a job that was being printed.")
   .meta({ id: "Stopped" });
 export type StoppedView = z.output<typeof stoppedView>;
 
@@ -233,43 +247,39 @@ export const done = z.object({ done: z.literal(true) });
 
 export const optionName = z.enum(optionNames);
 
-/** What a budget lets one member spend in a period, what is left of that, and the day on which it renews. */
-export const shareStanding = z.object({
-  amount: moneyOut,
-  span: z.enum(spans),
-  left: moneyOut,
-  next: z.iso.date(),
-});
+export const shareStanding = z
+  .object({
+    amount: moneyOut,
+    span: z.enum(spans),
+    left: moneyOut,
+    next: z.iso.date(),
+  })
+  .describe(
+    "What a budget lets one member spend in a period, what is left of that, and the day on which it renews.",
+  );
 
 export const usableAmount = z
   .object({ amount: moneyOut, reason: z.enum(usableReasons) })
   .exactOptional()
-  .meta(
-    note(
-      "What can be spent at this box now, if that is not `credit`",
-      "Ce qui peut être dépensé sur ce boîtier, si ce n'est pas `credit`",
-    ),
-  );
+  .describe("What can be spent at this box now, if that is not `credit`.");
 
-/** A purse with the title of its budget. `spendable` is absent where there is no limit. */
-export const purseStanding = z.object({
-  purse,
-  title: z.string().exactOptional(),
-  spendable: moneyOut.exactOptional(),
-  credit: moneyOut.exactOptional(),
-  usable: usableAmount,
-  share: shareStanding.exactOptional(),
-});
+export const purseStanding = z
+  .object({
+    purse,
+    title: z.string().exactOptional(),
+    spendable: moneyOut.exactOptional(),
+    credit: moneyOut.exactOptional(),
+    usable: usableAmount,
+    share: shareStanding.exactOptional(),
+  })
+  .describe("A purse with the title of its budget. `spendable` is absent where there is no limit.");
 
-/** The name of the person behind the login in `by`, if the reader may know it. */
-export const byName = z.string().exactOptional();
+export const byName = z
+  .string()
+  .exactOptional()
+  .describe("The name of the person behind the login in `by`, if the reader may know it.");
 
 export const sharedMark = z
   .literal(true)
   .exactOptional()
-  .meta(
-    note(
-      "concerns more than the caller's sites and departments, so the caller cannot change it",
-      "dépasse les sites et départements de l'appelant, qui ne peut donc pas le modifier",
-    ),
-  );
+  .describe("Concerns more than the caller's sites and departments, so the caller cannot change it.");

@@ -1,6 +1,5 @@
 // Describes, for the OpenAPI document, what a terminal's screens say about photocopies without an account.
 import { z } from "zod";
-import { note } from "../route.ts";
 import { moneyOut } from "./shapes.ts";
 
 const optionalFlag = z.literal(true).exactOptional();
@@ -30,7 +29,7 @@ export const visitReceipt = z.object({
   number: z.int(),
   pages: z.int(),
   total: moneyOut,
-  returned: moneyOut.meta(note("The change that was given in coins", "La monnaie rendue en pièces")),
+  returned: moneyOut.describe("The change that was given in coins."),
   voucher: z.object({ code: z.string(), amount: moneyOut }).exactOptional(),
 });
 

@@ -8,34 +8,36 @@ const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
 const nightlyBackup = z
   .object({
-    /** The schedule and destination; absent if nightly backups are off. */
     plan: z
       .object({
         at: timeOfDay,
         folder: z.string(),
-        /** User name on the file server. */
-        user: z.string().exactOptional(),
+        user: z.string().exactOptional().describe("User name on the file server."),
         keep: z.int(),
-        /**
-         * True if the folder is on the same disk as the box's data, so that one disk failure would destroy
-         * both.
-         */
-        sameDisk: z.boolean(),
-        /** True after a restore: no backup is written until the plan is saved again. */
-        paused: z.boolean(),
+        sameDisk: z
+          .boolean()
+          .describe(
+            "True if the folder is on the same disk as the box's data, so that one disk failure would destroy both.",
+          ),
+        paused: z
+          .boolean()
+          .describe("True after a restore: no backup is written until the plan is saved again."),
       })
-      .exactOptional(),
-    /** What a new plan gets unless it names other values. */
-    defaults: z.object({ at: timeOfDay, keep: z.int() }),
-    /** Version of the plan; 0 if there is none. */
-    version,
+      .exactOptional()
+      .describe("The schedule and destination; absent if nightly backups are off."),
+    defaults: z
+      .object({ at: timeOfDay, keep: z.int() })
+      .describe("What a new plan gets unless it names other values."),
+    version: version.describe("Version of the plan; 0 if there is none."),
     running: z.boolean(),
-    /** The last successful backup. `files` is the number of backups in the folder. */
-    last: z.object({ at: time, name: z.string(), bytes: z.int(), files: z.int() }).exactOptional(),
-    /** Failure of the last try. */
+    last: z
+      .object({ at: time, name: z.string(), bytes: z.int(), files: z.int() })
+      .exactOptional()
+      .describe("The last successful backup. `files` is the number of backups in the folder."),
     failure: z
       .object({ at: time, problem: z.string(), sentence: z.string(), remedy: z.string() })
-      .exactOptional(),
+      .exactOptional()
+      .describe("Failure of the last try."),
   })
   .meta({ id: "NightlyBackup" });
 export type NightlyBackupView = z.output<typeof nightlyBackup>;
@@ -62,12 +64,12 @@ export const nightlyBackupRoutes = defineRoutes("box", {
     repeat: "runs-again",
     body: z.strictObject({
       at: timeOfDay.exactOptional(),
-      /** An absolute local path, or `//server/share/folder`. */
-      folder: longText.exactOptional(),
+      folder: longText.exactOptional().describe("An absolute local path, or `//server/share/folder`."),
       user: text.exactOptional(),
       password: z.string().max(256).exactOptional(),
-      /** Encrypts each backup. If omitted, the current passphrase is kept. */
-      passphrase: passphrase.exactOptional(),
+      passphrase: passphrase
+        .exactOptional()
+        .describe("Encrypts each backup. If omitted, the current passphrase is kept."),
       keep: z.int().min(1).max(maxBackupsKept).exactOptional(),
       version: version.exactOptional(),
     }),

@@ -8,49 +8,51 @@ const restoreView = z
   .object({
     id: z.string(),
     bytes: z.int(),
-    /** When the backup was made. Backups of older Quoin releases lack both this and `version`. */
-    madeAt: time.exactOptional(),
+    madeAt: time
+      .exactOptional()
+      .describe("When the backup was made. Backups of older Quoin releases lack both this and `version`."),
     version: z.string().exactOptional(),
-    /** SHA-256 fingerprint of the backup's signer; absent in backups of older Quoin releases. */
-    authority: z.string().exactOptional(),
-    /** Names of the other boxes in the backup's cluster. Each must rejoin with a token, or be removed. */
-    awaited: z.array(z.string()),
-    /** Name of the box of that cluster whose post this one takes. */
-    replaces: z.string().exactOptional(),
-    /** The box that made the backup; `same` is true if it is this box. */
-    box: z.object({ id: z.string(), name: z.string(), same: z.boolean() }),
-    /** Currency of the backup's amounts. */
-    currency: z.string(),
+    authority: z
+      .string()
+      .exactOptional()
+      .describe("SHA-256 fingerprint of the backup's signer; absent in backups of older Quoin releases."),
+    awaited: z
+      .array(z.string())
+      .describe(
+        "Names of the other boxes in the backup's cluster. Each must rejoin with a token, or be removed.",
+      ),
+    replaces: z
+      .string()
+      .exactOptional()
+      .describe("Name of the box of that cluster whose post this one takes."),
+    box: z
+      .object({ id: z.string(), name: z.string(), same: z.boolean() })
+      .describe("The box that made the backup; `same` is true if it is this box."),
+    currency: z.string().describe("Currency of the backup's amounts."),
     users: z.int(),
-    /** Number of held jobs in the backup. */
-    jobs: z.int(),
-    /** Number of rows in the backup's ledger. */
-    rows: z.int(),
-    /** Time of the backup's last ledger row. */
-    lastAt: time.exactOptional(),
-    /** Sum of all users' credit. */
-    credit: moneyOut,
-    /**
-     * The ledger rows that the restore would lose. `goesOn` is true if this box's ledger is a continuation of
-     * the backup's ledger. Otherwise all rows of this box's ledger would be lost.
-     */
-    lost: z.object({
-      rows: z.int(),
-      jobs: z.int(),
-      paidIn: moneyOut,
-      charged: moneyOut,
-      since: time.exactOptional(),
-      goesOn: z.boolean(),
-    }),
-    /**
-     * Counts of held documents: on this box now (`here`), surviving the restore (`kept`), and listed in the
-     * backup but no longer stored (`missing`).
-     */
-    documents: z.object({ here: z.int(), kept: z.int(), missing: z.int() }),
-    /** Number of jobs being printed now. */
-    printing: z.int(),
-    /** The text that the administrator must type to confirm. */
-    confirm: z.string(),
+    jobs: z.int().describe("Number of held jobs in the backup."),
+    rows: z.int().describe("Number of rows in the backup's ledger."),
+    lastAt: time.exactOptional().describe("Time of the backup's last ledger row."),
+    credit: moneyOut.describe("Sum of all users' credit."),
+    lost: z
+      .object({
+        rows: z.int(),
+        jobs: z.int(),
+        paidIn: moneyOut,
+        charged: moneyOut,
+        since: time.exactOptional(),
+        goesOn: z.boolean(),
+      })
+      .describe(
+        "The ledger rows that the restore would lose. `goesOn` is true if this box's ledger is a continuation of the backup's ledger. Otherwise all rows of this box's ledger would be lost.",
+      ),
+    documents: z
+      .object({ here: z.int(), kept: z.int(), missing: z.int() })
+      .describe(
+        "Counts of held documents: on this box now (`here`), surviving the restore (`kept`), and listed in the backup but no longer stored (`missing`).",
+      ),
+    printing: z.int().describe("Number of jobs being printed now."),
+    confirm: z.string().describe("The text that the administrator must type to confirm."),
   })
   .meta({ id: "Restore" });
 export type RestoreView = z.output<typeof restoreView>;

@@ -8,12 +8,13 @@ export const maxListedPayments = 200;
 
 const heldPayment = z.object({
   id: z.string(),
-  /** The name of the box that took the money. */
-  box: z.string(),
+  box: z.string().describe("The name of the box that took the money."),
   at: time,
   amount: moneyOut,
-  /** Absent if the payer's account has been deleted. */
-  payer: z.object({ login: z.string(), name: z.string() }).exactOptional(),
+  payer: z
+    .object({ login: z.string(), name: z.string() })
+    .exactOptional()
+    .describe("Absent if the payer's account has been deleted."),
   receipt: z.string().exactOptional(),
 });
 export type HeldPaymentView = z.infer<typeof heldPayment>;

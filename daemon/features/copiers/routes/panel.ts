@@ -3,17 +3,14 @@ import { z } from "zod";
 import { type CopierName, namePattern } from "#domain/ids.ts";
 import { copierControls } from "#domain/printers/copier.ts";
 import { cardNotations, panelMakes, panelOutcomes, panelTrialParts } from "#domain/printers/copier-panel.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 import { panelFields } from "../panel/makes.ts";
 
 const cards = z
   .enum(cardNotations)
-  .meta(
-    note(
-      "how its reader writes a card's number; decimal: for cards registered in hexadecimal; hex: for those in decimal",
-      "comment son lecteur écrit un numéro de carte ; decimal : pour des cartes enregistrées en hexadécimal ; hex : en décimal",
-    ),
+  .describe(
+    "How its reader writes a card's number; decimal: for cards registered in hexadecimal; hex: for those in decimal.",
   );
 
 const panelView = z
@@ -21,24 +18,25 @@ const panelView = z
     make: z.enum(panelMakes),
     cards,
     control: z.enum(copierControls),
-    /** Why this box does not answer the copier. */
-    problem: z.enum(["no-port", "port-closed", "elsewhere"]).exactOptional(),
+    problem: z
+      .enum(["no-port", "port-closed", "elsewhere"])
+      .exactOptional()
+      .describe("Why this box does not answer the copier."),
     ldapsPort: z.int().exactOptional(),
     startTlsPort: z.int().exactOptional(),
-    /** Where the make's form is. */
-    menus: z.array(z.string()).readonly(),
-    /** What to type there. `field` is absent for what only this make has, and `value` where it is unknown. */
-    fields: z.array(
-      z.object({
-        field: z.enum(panelFields).exactOptional(),
-        label: z.string(),
-        value: z.string().exactOptional(),
-      }),
-    ),
-    secret: z
-      .string()
-      .exactOptional()
-      .meta(note("returned only when it is created", "renvoyé seulement à sa création")),
+    menus: z.array(z.string()).readonly().describe("Where the make's form is."),
+    fields: z
+      .array(
+        z.object({
+          field: z.enum(panelFields).exactOptional(),
+          label: z.string(),
+          value: z.string().exactOptional(),
+        }),
+      )
+      .describe(
+        "What to type there. `field` is absent for what only this make has, and `value` where it is unknown.",
+      ),
+    secret: z.string().exactOptional().describe("Returned only when it is created."),
     trial: z.object({ at: time, locked: z.boolean().exactOptional() }).exactOptional(),
     lastRequest: z
       .object({ at: time, outcome: z.enum(panelOutcomes), betterCards: cards.exactOptional() })

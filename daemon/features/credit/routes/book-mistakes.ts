@@ -7,18 +7,19 @@ import { count, moneyOut, time } from "#http/schemas/shapes.ts";
 const mistake = z
   .object({
     kind: z.enum(mistakeKinds),
-    /** Id of the wrongly written ledger row. */
-    row: z.string(),
-    /** The row's sequence number in the ledger. */
-    number: z.int(),
+    row: z.string().describe("Id of the wrongly written ledger row."),
+    number: z.int().describe("The row's sequence number in the ledger."),
     at: time,
     login: z.string().exactOptional(),
     userName: z.string().exactOptional(),
     amount: moneyOut.exactOptional(),
-    /** VAT that the correcting entry adds, by rate; negative if it removes VAT. */
-    vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })).exactOptional(),
-    /** What the correcting entry takes from the person's own money, or from the budget that paid. */
-    debit: moneyOut.exactOptional(),
+    vat: z
+      .array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut }))
+      .exactOptional()
+      .describe("VAT that the correcting entry adds, by rate; negative if it removes VAT."),
+    debit: moneyOut
+      .exactOptional()
+      .describe("What the correcting entry takes from the person's own money, or from the budget that paid."),
     till: z.string().exactOptional(),
     receipt: z.string().exactOptional(),
     correctable: z.boolean(),
@@ -42,10 +43,8 @@ export const bookMistakeRoutes = defineRoutes("books", {
       mistakes: z.array(mistake),
       total: z.int(),
       correctable: z.int(),
-      /** VAT that all correcting entries add. */
-      vat: moneyOut,
-      /** What all correcting entries take from people and budgets. */
-      debit: moneyOut,
+      vat: moneyOut.describe("VAT that all correcting entries add."),
+      debit: moneyOut.describe("What all correcting entries take from people and budgets."),
     }),
   },
   "POST /api/v1/ledger/corrections": {

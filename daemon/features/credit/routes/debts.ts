@@ -12,8 +12,9 @@ const debtorView = z
     name: z.string(),
     department: z.string().exactOptional(),
     standing: z.enum(debtorStandings),
-    /** False if the account had no credit limit; `amount` is then the price of its prints. */
-    limited: z.boolean(),
+    limited: z
+      .boolean()
+      .describe("False if the account had no credit limit; `amount` is then the price of its prints."),
     amount: moneyOut,
   })
   .meta({ id: "Debtor" });

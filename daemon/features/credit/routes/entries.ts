@@ -12,23 +12,28 @@ const entry = z
     id: z.string(),
     at: time,
     kind,
-    /** Set if the row moves free credit, or a balance from another product. */
-    origin: z.enum(unpaidOrigins).exactOptional(),
-    /** Set for an adjustment that corrects nothing. */
-    purpose: z.enum(adjustmentPurposes).exactOptional(),
-    /** Empty for an allocation to a budget. */
-    login: z.string(),
-    /** The name of the person with this login. */
-    userName: z.string().exactOptional(),
-    /** If it names a budget, `amount` and `balance` are those of that budget. */
-    purse: purse.exactOptional(),
+    origin: z
+      .enum(unpaidOrigins)
+      .exactOptional()
+      .describe("Set if the row moves free credit, or a balance from another product."),
+    purpose: z
+      .enum(adjustmentPurposes)
+      .exactOptional()
+      .describe("Set for an adjustment that corrects nothing."),
+    login: z.string().describe("Empty for an allocation to a budget."),
+    userName: z.string().exactOptional().describe("The name of the person with this login."),
+    purse: purse
+      .exactOptional()
+      .describe("If it names a budget, `amount` and `balance` are those of that budget."),
     amount: moneyOut,
     balance: moneyOut,
     by: z.string(),
     byName,
     reason: z.string().exactOptional(),
-    /** For a transfer, `reason` with names in place of the two logins. */
-    transferNames: z.string().exactOptional(),
+    transferNames: z
+      .string()
+      .exactOptional()
+      .describe("For a transfer, `reason` with names in place of the two logins."),
     job: z.string().exactOptional(),
   })
   .meta({ id: "Entry" });
@@ -51,8 +56,9 @@ export const entryRoutes = defineRoutes("books", {
       to: nonNegativeInt.exactOptional(),
       least: nonNegativeInt.exactOptional(),
       most: nonNegativeInt.exactOptional(),
-      /** For paging: the `next` value returned with the previous page of results. */
-      before: nonNegativeInt.exactOptional(),
+      before: nonNegativeInt
+        .exactOptional()
+        .describe("For paging: the `next` value returned with the previous page of results."),
       limit: count(1000).default(100),
     }),
     answer: z.object({ entries: z.array(entry), next: z.int().exactOptional() }),

@@ -1,7 +1,7 @@
 // API routes that offer the same credit to several people, say first what that costs, and take it back.
 import { z } from "zod";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text } from "#http/schemas/shapes.ts";
 import { lastDay } from "./grants.ts";
@@ -14,12 +14,7 @@ const gift = z.strictObject({
       z.strictObject({ users: userIds.max(maxActTargets) }),
       z.strictObject({ kind: z.enum(unitKinds), name: text }),
     ])
-    .meta(
-      note(
-        "People by their ids, or all members of a site, group, department or activity",
-        "des personnes par leur id, ou tous les membres d'un site, d'un groupe, d'un service ou d'une activité",
-      ),
-    ),
+    .describe("People by their ids, or all members of a site, group, department or activity."),
   amount,
   until: lastDay,
 });
@@ -27,15 +22,7 @@ export type Gift = z.output<typeof gift>;
 
 const order = gift.extend({
   reason: text,
-  shown: z
-    .int()
-    .exactOptional()
-    .meta(
-      note(
-        "The total of the preview. Nothing is given if it has changed",
-        "le total de l'aperçu. Rien n'est offert s'il a changé",
-      ),
-    ),
+  shown: z.int().exactOptional().describe("The total of the preview. Nothing is given if it has changed."),
 });
 export type GiftOrder = z.output<typeof order>;
 

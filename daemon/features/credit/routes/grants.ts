@@ -2,46 +2,42 @@
 // members.
 import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, done, groupName, moneyOut, text, typedLogin, usableAmount } from "#http/schemas/shapes.ts";
 
 /** The API fields that break a person's credit down into own money, debt and free credit (grants). */
 export const creditParts = {
-  /** The balance less what running prints reserve, and never negative. The same at every box. */
-  credit: moneyOut,
+  credit: moneyOut.describe(
+    "The balance less what running prints reserve, and never negative. The same at every box.",
+  ),
   usable: usableAmount,
-  /** The user's own money, which they paid in and get back when they leave. */
-  own: moneyOut,
-  /** What the user owes, regardless of any grants; absent if nothing. */
-  debt: moneyOut.exactOptional(),
-  /** What sessions at copiers have reserved of the credit. Absent if nothing. */
-  reservedAtCopier: moneyOut.exactOptional(),
-  /** The unspent amount of each grant, with the last day on which it can be spent. */
-  grants: z.array(z.object({ amount: moneyOut, until: z.iso.date() })),
-  /** The user's next recurring free credit: its amount and the day on which it is due. */
-  nextGrant: z.object({ amount: moneyOut, day: z.iso.date() }).exactOptional(),
+  own: moneyOut.describe("The user's own money, which they paid in and get back when they leave."),
+  debt: moneyOut.exactOptional().describe("What the user owes, regardless of any grants; absent if nothing."),
+  reservedAtCopier: moneyOut
+    .exactOptional()
+    .describe("What sessions at copiers have reserved of the credit. Absent if nothing."),
+  grants: z
+    .array(z.object({ amount: moneyOut, until: z.iso.date() }))
+    .describe("The unspent amount of each grant, with the last day on which it can be spent."),
+  nextGrant: z
+    .object({ amount: moneyOut, day: z.iso.date() })
+    .exactOptional()
+    .describe("The user's next recurring free credit: its amount and the day on which it is due."),
 };
 
 /** The last day of offered credit, in a request. */
 export const lastDay = z.iso
   .date()
   .exactOptional()
-  .meta(
-    note(
-      "Last day on which offered credit can be spent; absent: the end of the year",
-      "dernier jour pour dépenser le crédit offert ; absent : la fin de l'année",
-    ),
-  );
+  .describe("Last day on which offered credit can be spent; absent: the end of the year.");
 
 const plan = z
   .object({
     group: z.string(),
     amount: moneyOut,
     span: z.enum(spans),
-    /** True if unspent grants accumulate until the school year ends. */
-    adds: z.boolean(),
-    /** Day of the next grant. */
-    next: z.iso.date(),
+    adds: z.boolean().describe("True if unspent grants accumulate until the school year ends."),
+    next: z.iso.date().describe("Day of the next grant."),
   })
   .meta({ id: "GrantPlan" });
 export type GrantPlanView = z.output<typeof plan>;

@@ -18,17 +18,27 @@ export const statementRow = z
     by: z.string(),
     byName,
     reason: z.string().exactOptional(),
-    /** For a transfer, `reason` with names in place of the two logins. */
-    transferNames: z.string().exactOptional(),
-    /** The means of payment, if it is not the usual one for this kind of ledger row. */
-    means: z.enum(paymentMeans).exactOptional(),
-    /** Set if the row moves free credit, or a balance from another product. */
-    origin: z.enum(unpaidOrigins).exactOptional(),
-    /** Set for an adjustment that corrects nothing. */
-    purpose: z.enum(adjustmentPurposes).exactOptional(),
+    transferNames: z
+      .string()
+      .exactOptional()
+      .describe("For a transfer, `reason` with names in place of the two logins."),
+    means: z
+      .enum(paymentMeans)
+      .exactOptional()
+      .describe("The means of payment, if it is not the usual one for this kind of ledger row."),
+    origin: z
+      .enum(unpaidOrigins)
+      .exactOptional()
+      .describe("Set if the row moves free credit, or a balance from another product."),
+    purpose: z
+      .enum(adjustmentPurposes)
+      .exactOptional()
+      .describe("Set for an adjustment that corrects nothing."),
     job: z.string().exactOptional(),
-    /** Title of the print job, if this ledger row is the charge for one. */
-    title: z.string().exactOptional(),
+    title: z
+      .string()
+      .exactOptional()
+      .describe("Title of the print job, if this ledger row is the charge for one."),
     printer: z.string().exactOptional(),
     refunded: moneyOut.exactOptional(),
   })

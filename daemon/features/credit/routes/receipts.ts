@@ -6,18 +6,18 @@ import { priceBreakdownFields } from "#http/schemas/price-line.ts";
 import { byName, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const vat = {
-  /** VAT rate in thousandths of the net amount: 200 is 20 %. */
-  permille: z.int(),
+  permille: z.int().describe("VAT rate in thousandths of the net amount: 200 is 20 %."),
   net: moneyOut,
   amount: moneyOut,
 };
 
 const receiptView = z
   .object({
-    /** The row's sequence number in the ledger. */
-    number: z.int(),
-    /** Number of the original receipt, if the till issued one. This receipt is then a duplicate. */
-    till: z.string().exactOptional(),
+    number: z.int().describe("The row's sequence number in the ledger."),
+    till: z
+      .string()
+      .exactOptional()
+      .describe("Number of the original receipt, if the till issued one. This receipt is then a duplicate."),
     at: time,
     kind: z.enum(["charge", "top-up"]),
     issuer: z.string().exactOptional(),
@@ -25,17 +25,17 @@ const receiptView = z
     login: z.string(),
     title: z.string().exactOptional(),
     printer: z.string().exactOptional(),
-    /** Who booked the row, such as the cashier who took a top-up. */
-    by: z.string(),
+    by: z.string().describe("Who booked the row, such as the cashier who took a top-up."),
     byName,
     reason: z.string().exactOptional(),
     total: moneyOut,
-    /** The part of the total that the user's balance did not cover, and that they therefore owe. */
-    owed: moneyOut.exactOptional(),
-    /** Part of the price that could not be charged to the user, and is not included in `total`. */
-    uncovered: moneyOut.exactOptional(),
-    /** Part of the total that has been refunded. */
-    givenBack: moneyOut.exactOptional(),
+    owed: moneyOut
+      .exactOptional()
+      .describe("The part of the total that the user's balance did not cover, and that they therefore owe."),
+    uncovered: moneyOut
+      .exactOptional()
+      .describe("Part of the price that could not be charged to the user, and is not included in `total`."),
+    givenBack: moneyOut.exactOptional().describe("Part of the total that has been refunded."),
     vat: z.object(vat).exactOptional(),
     ...priceBreakdownFields,
   })

@@ -7,29 +7,32 @@ import { amount, jobId, moneyOut, purse, text, time } from "#http/schemas/shapes
 const decision = z.object({
   amount: moneyOut,
   pages: z.int().exactOptional(),
-  /**
-   * True if the refund was granted for free pages. Without this flag, an amount of 0 means that it was
-   * refused.
-   */
-  granted: z.literal(true).exactOptional(),
+  granted: z
+    .literal(true)
+    .exactOptional()
+    .describe(
+      "True if the refund was granted for free pages. Without this flag, an amount of 0 means that it was refused.",
+    ),
   reason: z.string(),
   by: z.string(),
   at: time,
 });
 const request = {
-  /** Id of the charge, which also identifies the refund request. */
-  reservation: z.string(),
+  reservation: z.string().describe("Id of the charge, which also identifies the refund request."),
   job: z.string(),
   title: z.string(),
   pages: z.int(),
   printed: z.int(),
   amount: moneyOut,
-  /**
-   * The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid.
-   */
-  purse: purse.exactOptional(),
-  /** Set if a quota offered pages of the print, and gets them back. */
-  offered: z.literal(true).exactOptional(),
+  purse: purse
+    .exactOptional()
+    .describe(
+      "The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid.",
+    ),
+  offered: z
+    .literal(true)
+    .exactOptional()
+    .describe("Set if a quota offered pages of the print, and gets them back."),
   reason: z.string(),
   at: time,
   decision: decision.exactOptional(),

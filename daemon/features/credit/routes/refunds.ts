@@ -4,18 +4,10 @@ import { priceLine } from "#http/schemas/price-line.ts";
 import { moneyOut, purse } from "#http/schemas/shapes.ts";
 
 export const jobMoney = z.object({
-  /** The itemised prices that make up the charge. */
-  lines: z.array(priceLine).exactOptional(),
-  /** Refunded part of the charge. */
-  givenBack: moneyOut.exactOptional(),
-  /** Amount that the job's owner paid and can still get back. */
-  refundable: moneyOut.exactOptional(),
-  /** Pages that were refunded. */
-  pagesGivenBack: z.int().exactOptional(),
-  /**
-   * Pages of the charge that can still be refunded, even if they were free. `colorPrice` is the part of the
-   * amount paid for colour pages.
-   */
+  lines: z.array(priceLine).exactOptional().describe("The itemised prices that make up the charge."),
+  givenBack: moneyOut.exactOptional().describe("Refunded part of the charge."),
+  refundable: moneyOut.exactOptional().describe("Amount that the job's owner paid and can still get back."),
+  pagesGivenBack: z.int().exactOptional().describe("Pages that were refunded."),
   refundablePages: z
     .object({
       charge: z.string(),
@@ -24,21 +16,30 @@ export const jobMoney = z.object({
       colorPrice: moneyOut,
       offered: z.object({ pages: z.int(), colorPages: z.int() }).exactOptional(),
     })
-    .exactOptional(),
-  /** The charge that can be moved to another payer, with its present payer and its amount at list price. */
-  movable: z.object({ charge: z.string(), purse, amount: moneyOut }).exactOptional(),
-  /** Set if the charge was moved: the payer before the last move. */
-  moved: z.object({ from: purse, reason: z.string() }).exactOptional(),
+    .exactOptional()
+    .describe(
+      "Pages of the charge that can still be refunded, even if they were free. `colorPrice` is the part of the amount paid for colour pages.",
+    ),
+  movable: z
+    .object({ charge: z.string(), purse, amount: moneyOut })
+    .exactOptional()
+    .describe(
+      "The charge that can be moved to another payer, with its present payer and its amount at list price.",
+    ),
+  moved: z
+    .object({ from: purse, reason: z.string() })
+    .exactOptional()
+    .describe("Set if the charge was moved: the payer before the last move."),
 });
 export type JobMoney = z.output<typeof jobMoney>;
 
 export const movedCharge = z.object({
-  /** The id of the new charge. */
-  charge: z.string(),
+  charge: z.string().describe("The id of the new charge."),
   from: purse,
   purse,
-  /** What the former payer got back. It differs from `charged` by the value of offered pages. */
-  givenBack: moneyOut,
+  givenBack: moneyOut.describe(
+    "What the former payer got back. It differs from `charged` by the value of offered pages.",
+  ),
   charged: moneyOut,
 });
 export type MovedChargeView = z.output<typeof movedCharge>;

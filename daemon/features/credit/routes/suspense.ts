@@ -10,14 +10,20 @@ const suspendedRow = z
     row: z.string(),
     at: time,
     reason: z.enum([...suspenseReasons, "dismissed"]),
-    /** The name of the box that printed, or took the money. */
-    box: z.string(),
-    /** Negative for a print that nobody paid, positive for a payment that nobody got. */
-    amount: moneyOut,
-    /** Absent if the person's account has been deleted. */
-    person: z.object({ login: z.string(), name: z.string() }).exactOptional(),
-    /** The name of the person or budget that the row can be booked to. Absent if it can only be written off. */
-    payer: z.string().exactOptional(),
+    box: z.string().describe("The name of the box that printed, or took the money."),
+    amount: moneyOut.describe(
+      "Negative for a print that nobody paid, positive for a payment that nobody got.",
+    ),
+    person: z
+      .object({ login: z.string(), name: z.string() })
+      .exactOptional()
+      .describe("Absent if the person's account has been deleted."),
+    payer: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The name of the person or budget that the row can be booked to. Absent if it can only be written off.",
+      ),
     receipt: z.string().exactOptional(),
   })
   .meta({ id: "SuspendedRow" });

@@ -1,17 +1,13 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { actResult, maxActTargets } from "#http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
 
 const reversal = z.strictObject({
-  key: z
-    .string()
-    .min(8)
-    .max(128)
-    .meta(note("The Idempotency-Key of the request to undo", "l'Idempotency-Key de la requête à annuler")),
+  key: z.string().min(8).max(128).describe("The Idempotency-Key of the request to undo."),
   users: z.array(z.string().min(1).max(64)).min(1).max(maxActTargets),
   reason: text,
 });
@@ -35,11 +31,8 @@ export const topUpRoutes = defineRoutes("people", {
       onlyHere: z
         .boolean()
         .optional()
-        .meta(
-          note(
-            "Promises that this Idempotency-Key is sent to no other box, so that a cut-off box lets the money be spent at once",
-            "Garantit que cette Idempotency-Key n'est envoyée à aucun autre boîtier : un boîtier isolé laisse alors dépenser la somme aussitôt",
-          ),
+        .describe(
+          "Promises that this Idempotency-Key is sent to no other box, so that a cut-off box lets the money be spent at once.",
         ),
     }),
     answer: z.object({
@@ -47,21 +40,13 @@ export const topUpRoutes = defineRoutes("people", {
       alone: z
         .literal(true)
         .optional()
-        .meta(
-          note(
-            "The box is cut off: the balance is its local view, and the payment is booked on reconnection",
-            "Le boîtier est isolé : le solde est sa vue locale, et le paiement sera comptabilisé à la reconnexion",
-          ),
+        .describe(
+          "The box is cut off: the balance is its local view, and the payment is booked on reconnection.",
         ),
       deferred: z
         .literal(true)
         .optional()
-        .meta(
-          note(
-            "The money can be spent only once the box is connected again",
-            "La somme ne pourra être dépensée qu'une fois le boîtier reconnecté",
-          ),
-        ),
+        .describe("The money can be spent only once the box is connected again."),
     }),
   },
   "POST /api/v1/top-ups/reversals": {

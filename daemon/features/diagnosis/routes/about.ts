@@ -16,8 +16,9 @@ export const aboutView = z
     https: z.string().exactOptional(),
     ipp: z.string(),
     ipps: z.string().exactOptional(),
-    /** Path of the data directory. `disk` gives the free and total bytes of its disk. */
-    data: z.string(),
+    data: z
+      .string()
+      .describe("Path of the data directory. `disk` gives the free and total bytes of its disk."),
     disk: z.object({ free: z.number(), total: z.number() }),
   })
   .meta({ id: "About" });

@@ -1,6 +1,6 @@
 // Routes that list and test the box's outgoing connections.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 
 const destinationPurposes = [
   "proxy",
@@ -23,27 +23,11 @@ const destinationPurposes = [
 export type DestinationPurpose = (typeof destinationPurposes)[number];
 
 const destinationView = z.object({
-  host: z
-    .string()
-    .meta(
-      note(
-        "A name or an address; `*.` covers the names below",
-        "Un nom ou une adresse ; `*.` couvre les sous-domaines",
-      ),
-    ),
+  host: z.string().describe("A name or an address; `*.` covers the names below."),
   port: z.int(),
   protocol: z.enum(["tcp", "udp"]),
-  purposes: z
-    .array(z.enum(destinationPurposes))
-    .meta(note("What the box uses it for", "Ce pour quoi le boîtier l'utilise")),
-  throughProxy: z
-    .boolean()
-    .meta(
-      note(
-        "The proxy must allow it, rather than the firewall",
-        "À autoriser sur le proxy plutôt que sur le pare-feu",
-      ),
-    ),
+  purposes: z.array(z.enum(destinationPurposes)).describe("What the box uses it for."),
+  throughProxy: z.boolean().describe("The proxy must allow it, rather than the firewall."),
 });
 export type DestinationView = z.output<typeof destinationView>;
 
@@ -68,11 +52,11 @@ export const connectionRoutes = defineRoutes("network", {
     permission: "settings.change",
     ...usualSafeguards,
     body: z.strictObject({
-      /**
-       * What to test: a DNS lookup (at `server`, or else the machine's resolver), a time server, a proxy, a
-       * syslog server, the boxes' public name, the saved public address, or a web server's authority.
-       */
-      try: z.enum(["name", "time", "proxy", "syslog", "box-name", "public-address", "authority"]),
+      try: z
+        .enum(["name", "time", "proxy", "syslog", "box-name", "public-address", "authority"])
+        .describe(
+          "What to test: a DNS lookup (at `server`, or else the machine's resolver), a time server, a proxy, a syslog server, the boxes' public name, the saved public address, or a web server's authority.",
+        ),
       what: host,
       server: host.exactOptional(),
     }),

@@ -9,31 +9,27 @@ export const logLine = z
   .object({
     at: time,
     level: z.enum(levels),
-    /** The component that wrote the line, or "" for the daemon itself. */
-    part: z.string(),
-    /** The log message: a fixed phrase in English. */
-    event: z.string(),
-    /** The values that were logged with the message, by name. */
-    facts: z.record(z.string(), z.string()),
+    part: z.string().describe('The component that wrote the line, or "" for the daemon itself.'),
+    event: z.string().describe("The log message: a fixed phrase in English."),
+    facts: z
+      .record(z.string(), z.string())
+      .describe("The values that were logged with the message, by name."),
   })
   .meta({ id: "LogLine" });
 export type LogLine = z.output<typeof logLine>;
 
 const logView = z.object({
-  /** Time of this response. Pass it as `since` to get only newer lines. */
-  at: time,
-  /** Newest first. */
-  lines: z.array(logLine),
-  /** Whether there are older lines that also match. */
-  more: z.boolean(),
-  /** Time of the oldest line that the box still keeps. Absent if the log is empty. */
-  from: time.exactOptional(),
+  at: time.describe("Time of this response. Pass it as `since` to get only newer lines."),
+  lines: z.array(logLine).describe("Newest first."),
+  more: z.boolean().describe("Whether there are older lines that also match."),
+  from: time
+    .exactOptional()
+    .describe("Time of the oldest line that the box still keeps. Absent if the log is empty."),
 });
 export type LogView = z.output<typeof logView>;
 
 const logFilter = {
-  /** The lowest level to include. */
-  level: z.enum(levels).default("debug"),
+  level: z.enum(levels).default("debug").describe("The lowest level to include."),
   part: z.string().max(40).exactOptional(),
   text: z.string().max(100).exactOptional(),
   since: z.coerce.number().int().min(0).exactOptional(),

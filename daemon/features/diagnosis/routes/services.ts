@@ -27,19 +27,32 @@ const facts = z.array(z.object({ label: z.string(), text: z.string() }));
 const serviceView = z
   .object({
     name: z.enum(serviceNames),
-    /** `advice` means that the service works but deserves a look, and `needs` that someone must act. */
-    state: z.enum(["ready", "advice", "needs", "off"]),
+    state: z
+      .enum(["ready", "advice", "needs", "off"])
+      .describe(
+        "`advice` means that the service works but deserves a look, and `needs` that someone must act.",
+      ),
     facts,
-    /** The most urgent finding about the service. */
-    finding: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
-    /** What a service that is off still lacks, if somebody has begun to set it up. */
-    lacks: z.string().exactOptional(),
-    /** False if the service is off, or if its current settings leave the box nothing to test. */
-    canTest: z.boolean(),
-    /** The result of the last test on this box. It is absent if the tested settings have changed since. */
-    test: z.object({ at: time, passed: z.boolean(), sentence: z.string() }).exactOptional(),
-    /** What a test read about a library card. Only the answer to that test has it. */
-    read: facts.exactOptional(),
+    finding: z
+      .object({ code: z.string(), sentence: z.string() })
+      .exactOptional()
+      .describe("The most urgent finding about the service."),
+    lacks: z
+      .string()
+      .exactOptional()
+      .describe("What a service that is off still lacks, if somebody has begun to set it up."),
+    canTest: z
+      .boolean()
+      .describe("False if the service is off, or if its current settings leave the box nothing to test."),
+    test: z
+      .object({ at: time, passed: z.boolean(), sentence: z.string() })
+      .exactOptional()
+      .describe(
+        "The result of the last test on this box. It is absent if the tested settings have changed since.",
+      ),
+    read: facts
+      .exactOptional()
+      .describe("What a test read about a library card. Only the answer to that test has it."),
   })
   .meta({ id: "Service" });
 export type ServiceView = z.output<typeof serviceView>;
@@ -65,10 +78,12 @@ export const serviceRoutes = defineRoutes("settings", {
     permission: "console.open",
     answer: z.object({
       names: z.array(z.enum(serviceNames)),
-      /** The tabs that this kind of place does without. */
-      hiddenTabs: z.array(z.enum(tabTopics)),
-      /** Money has moved, or a budget, a till or vouchers are open. A place that charges nothing then shows them. */
-      holdsMoney: z.boolean(),
+      hiddenTabs: z.array(z.enum(tabTopics)).describe("The tabs that this kind of place does without."),
+      holdsMoney: z
+        .boolean()
+        .describe(
+          "Money has moved, or a budget, a till or vouchers are open. A place that charges nothing then shows them.",
+        ),
     }),
   },
   "POST /api/v1/services/{name}/test": {
@@ -80,8 +95,12 @@ export const serviceRoutes = defineRoutes("settings", {
     permission: "settings.change",
     params: z.strictObject({ name: z.enum(serviceNames) }),
     body: z.strictObject({
-      /** A patron to sign in at the library system. The box keeps neither the card nor what it reads. */
-      card: z.strictObject({ barcode: z.string().max(100), pin: z.string().max(255) }).exactOptional(),
+      card: z
+        .strictObject({ barcode: z.string().max(100), pin: z.string().max(255) })
+        .exactOptional()
+        .describe(
+          "A patron to sign in at the library system. The box keeps neither the card nor what it reads.",
+        ),
     }),
     answer: serviceView,
   },

@@ -29,29 +29,40 @@ export const statusView = z
       rows: z.int(),
       behind: z.int(),
       problem: z.string().exactOptional(),
-      /** Set if the problem is that no main box supplies the rows that are missing here. */
-      lacksRows: z.literal(true).exactOptional(),
+      lacksRows: z
+        .literal(true)
+        .exactOptional()
+        .describe("Set if the problem is that no main box supplies the rows that are missing here."),
       verified: verification.extend({ at: time }).exactOptional(),
-      /** How far a damaged ledger is mended from the other boxes. */
-      repair: z.enum(["awaited", "impossible", "done"]).exactOptional(),
+      repair: z
+        .enum(["awaited", "impossible", "done"])
+        .exactOptional()
+        .describe("How far a damaged ledger is mended from the other boxes."),
     }),
     spool: z.object({ jobs: z.int(), bytes: z.int(), most: z.int(), free: z.int() }),
-    /** Job counts. `orders` counts the print room's orders that wait to be priced or printed. */
-    jobs: z.object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() }),
+    jobs: z
+      .object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() })
+      .describe("Job counts. `orders` counts the print room's orders that wait to be priced or printed."),
     users: z.int(),
-    /** The boxes, this one included, that the cluster does not let back in. Absent if there are none. */
-    shutOut: z.array(z.object({ name: z.string(), why: z.enum(shutOutReasons) })).exactOptional(),
+    shutOut: z
+      .array(z.object({ name: z.string(), why: z.enum(shutOutReasons) }))
+      .exactOptional()
+      .describe(
+        "The boxes, this one included, that the cluster does not let back in. Absent if there are none.",
+      ),
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
     devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
     engines: z.array(z.string()),
-    /**
-     * The state of the self-test, in which the box inspects and converts a test page. Present only while a
-     * newly installed update is on trial, that is, being checked before it is kept or rolled back.
-     */
-    selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
+    selfTest: z
+      .enum(["running", "passed", "failed"])
+      .exactOptional()
+      .describe(
+        "The state of the self-test, in which the box inspects and converts a test page. Present only while a newly installed update is on trial, that is, being checked before it is kept or rolled back.",
+      ),
     memoryBytes: z.int(),
-    /** The free memory of the machine, or what is left under its container's limit. */
-    freeMemoryBytes: z.int(),
+    freeMemoryBytes: z
+      .int()
+      .describe("The free memory of the machine, or what is left under its container's limit."),
     loop: z.object({ longestMs: z.int(), long: z.int(), totalMs: z.int() }),
     zone: z.string(),
     clock: clockView,
@@ -59,10 +70,6 @@ export const statusView = z
   .meta({ id: "Status" });
 export type StatusView = z.output<typeof statusView>;
 
-/**
- * A problem that the box found. The level `needs` means that someone must act. The level `advice` means that
- * the box works, but something could be improved.
- */
 export const finding = z
   .object({
     level: z.enum(["needs", "advice"]),
@@ -70,11 +77,18 @@ export const finding = z
     subject: z.string().exactOptional(),
     sentence: z.string(),
     remedy: z.string(),
-    /** A shell command that fixes the problem when run on the box. */
-    command: z.string().exactOptional(),
-    /** In a cluster, the ids of the boxes that found it. Absent if it concerns the whole site. */
-    boxes: z.array(z.string()).exactOptional(),
+    command: z
+      .string()
+      .exactOptional()
+      .describe("A shell command that fixes the problem when run on the box."),
+    boxes: z
+      .array(z.string())
+      .exactOptional()
+      .describe("In a cluster, the ids of the boxes that found it. Absent if it concerns the whole site."),
   })
+  .describe(
+    "A problem that the box found. The level `needs` means that someone must act. The level `advice` means that the box works, but something could be improved.",
+  )
   .meta({ id: "Finding" });
 export type FindingView = z.output<typeof finding>;
 

@@ -1,6 +1,6 @@
 // API routes for the token of a SCIM source, and for what it has received. SCIM itself is no part of the API.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done } from "#http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { params, trialPerson } from "./sources.ts";
@@ -43,9 +43,7 @@ export const scimRoutes = defineRoutes("people", {
     answer: z.object({
       people: z.array(trialPerson),
       attributes: z.array(z.object({ name: z.string(), example: z.string() })),
-      unused: z
-        .array(z.string())
-        .meta(note("attributes that are not mapped to any field", "attributs associés à aucun champ")),
+      unused: z.array(z.string()).describe("Attributes that are not mapped to any field."),
     }),
   },
 });

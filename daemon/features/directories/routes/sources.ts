@@ -3,7 +3,7 @@ import { z } from "zod";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
 import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
 import { done, queryBoolean, text, time, version } from "#http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
@@ -25,7 +25,6 @@ const domain = z
   .max(253)
   .regex(/^[^\\@/\s]+$/);
 
-/** Reason why a source could not be read. */
 const problem = z
   .object({
     code: z.string(),
@@ -33,52 +32,29 @@ const problem = z
     fingerprint: z
       .string()
       .exactOptional()
-      .meta(
-        note(
-          "SHA-256 fingerprint of the server's certificate, for pinning",
-          "empreinte SHA-256 du certificat du serveur, pour l'épingler",
-        ),
-      ),
-    server: z
-      .string()
-      .exactOptional()
-      .meta(note("which server, if the directory has several", "quel serveur, si l'annuaire en a plusieurs")),
+      .describe("SHA-256 fingerprint of the server's certificate, for pinning."),
+    server: z.string().exactOptional().describe("Which server, if the directory has several."),
   })
+  .describe("Reason why a source could not be read.")
   .meta({ id: "SourceProblem" });
 export type SourceProblemView = z.output<typeof problem>;
 
 const refusedPerson = z.object({
-  row: z
-    .string()
-    .meta(
-      note("row of the list, or login in the directory", "ligne de la liste, ou identifiant dans l'annuaire"),
-    ),
-  why: z.string().meta(note("the reason, as a message", "le motif, en clair")),
+  row: z.string().describe("Row of the list, or login in the directory."),
+  why: z.string().describe("The reason, as a message."),
 });
 
 const unreadSheets = z
   .string()
   .exactOptional()
-  .meta(
-    note(
-      "a sentence that names the sheets of a workbook that are not read",
-      "une phrase qui nomme les feuilles non lues d'un classeur",
-    ),
-  );
+  .describe("A sentence that names the sheets of a workbook that are not read.");
 
 const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() });
 
 const run = z
   .object({
     run: z.int(),
-    full: z
-      .boolean()
-      .meta(
-        note(
-          "a full synchronisation, not an incremental one",
-          "synchronisation complète, et non incrémentale",
-        ),
-      ),
+    full: z.boolean().describe("A full synchronisation, not an incremental one."),
     startedAt: time,
     endedAt: time.exactOptional(),
     progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
@@ -89,12 +65,7 @@ const run = z
     awaits: z
       .int()
       .exactOptional()
-      .meta(
-        note(
-          "users missing from the source, kept until an administrator confirms",
-          "personnes absentes de la source, conservées jusqu'à confirmation d'un administrateur",
-        ),
-      ),
+      .describe("Users missing from the source, kept until an administrator confirms."),
   })
   .meta({ id: "SourceRun" });
 
@@ -102,24 +73,14 @@ const pushing = z.object({
   address: z
     .string()
     .exactOptional()
-    .meta(
-      note(
-        "the URL for SCIM clients; absent without a public host name",
-        "l'URL pour les clients SCIM ; absente sans nom d'hôte public",
-      ),
-    ),
+    .describe("The URL for SCIM clients; absent without a public host name."),
   token: z
     .object({
       createdAt: time,
       maker: z
         .string()
         .exactOptional()
-        .meta(
-          note(
-            "the token's creator; absent if no longer an administrator, which invalidates the token",
-            "l'auteur du jeton ; absent s'il n'est plus administrateur, ce qui invalide le jeton",
-          ),
-        ),
+        .describe("The token's creator; absent if no longer an administrator, which invalidates the token."),
     })
     .exactOptional(),
 });
@@ -129,14 +90,7 @@ export const sourceView = z
     name: z.string(),
     title: z.string().exactOptional(),
     kind: z.enum(["directory", "cloud", "list", "scim"]),
-    order: z
-      .int()
-      .meta(
-        note(
-          "priority: if several sources supply a user's field, the lowest number wins",
-          "priorité : si plusieurs sources fournissent un champ, le plus petit nombre l'emporte",
-        ),
-      ),
+    order: z.int().describe("priority: if several sources supply a user's field, the lowest number wins."),
     domains: z.array(z.string()),
     paused: z.boolean(),
     password: z.boolean(),
@@ -167,7 +121,7 @@ export const trialPerson = z.object({
 
 const people = z.object({
   n: z.int(),
-  names: z.array(z.string()).meta(note("the first hundred", "les cent premiers")),
+  names: z.array(z.string()).describe("The first hundred."),
 });
 
 export const sourcePreview = z
@@ -177,29 +131,25 @@ export const sourcePreview = z
     added: people,
     changed: people,
     left: people,
-    asks: z
-      .boolean()
-      .meta(
-        note(
-          "so many users would leave that an administrator must confirm",
-          "les départs sont si nombreux qu'un administrateur doit confirmer",
-        ),
-      ),
+    asks: z.boolean().describe("So many users would leave that an administrator must confirm."),
     refused: z.array(refusedPerson),
     unreadSheets,
     unused: unusedSentences.exactOptional(),
-    /** With `groups=true`: all people of the source, counted by the groups that they are in. */
     memberships: z
       .array(z.object({ groups: z.array(z.string()), people: z.int(), example: z.string() }))
-      .exactOptional(),
-    /** With `groups=true`: the titles of the groups whose names are codes. */
-    groupTitles: z.array(z.object({ name: z.string(), title: z.string() })).exactOptional(),
+      .exactOptional()
+      .describe("With `groups=true`: all people of the source, counted by the groups that they are in."),
+    groupTitles: z
+      .array(z.object({ name: z.string(), title: z.string() }))
+      .exactOptional()
+      .describe("With `groups=true`: the titles of the groups whose names are codes."),
   })
   .meta({ id: "SourcePreview" });
 export type SourcePreview = z.output<typeof sourcePreview>;
 
-/** All of it but `same` is stored with the source, for later files too. */
-const listUploadQuery = z.object({ creditAs, columns: importQuery.shape.columns, ...readingQuery });
+const listUploadQuery = z
+  .object({ creditAs, columns: importQuery.shape.columns, ...readingQuery })
+  .describe("All of it but `same` is stored with the source, for later files too.");
 export type ListUploadQuery = z.output<typeof listUploadQuery>;
 
 const maxOrder = 1_000;
@@ -211,12 +161,7 @@ const clientKey = z
   .min(1)
   .max(maxPasswordLength)
   .exactOptional()
-  .meta(
-    note(
-      "private key (PEM) of `directory.clientCertificate`",
-      "clé privée (PEM) de `directory.clientCertificate`",
-    ),
-  );
+  .describe("Private key (PEM) of `directory.clientCertificate`.");
 
 export const sourceRoutes = defineRoutes("people", {
   "GET /api/v1/sources": {
@@ -236,18 +181,11 @@ export const sourceRoutes = defineRoutes("people", {
             attributes: z.record(z.enum(mappedFields), z.string()),
           }),
         )
-        .meta(
-          note(
-            "default filter and attributes for each kind of directory",
-            "filtre et attributs par défaut de chaque type d'annuaire",
-          ),
-        ),
+        .describe("Default filter and attributes for each kind of directory."),
       cloudPresets: z
         .array(z.object({ name: z.enum(cloudPresets), attributes: z.partialRecord(z.string(), z.string()) }))
-        .meta(note("default attributes for each cloud", "attributs par défaut de chaque cloud")),
-      scimAttributes: z
-        .partialRecord(z.string(), z.string())
-        .meta(note("default attributes for SCIM", "attributs par défaut pour SCIM")),
+        .describe("Default attributes for each cloud."),
+      scimAttributes: z.partialRecord(z.string(), z.string()).describe("Default attributes for SCIM."),
     }),
   },
   "GET /api/v1/sources/{source}": {
@@ -284,11 +222,8 @@ export const sourceRoutes = defineRoutes("people", {
         .string()
         .max(maxPasswordLength)
         .exactOptional()
-        .meta(
-          note(
-            "the bind account's password; for a cloud, the secret or the key file's text; empty: none",
-            "mot de passe du compte de lecture ; pour un cloud, le secret ou le texte du fichier de clé ; vide : aucun",
-          ),
+        .describe(
+          "The bind account's password; for a cloud, the secret or the key file's text; empty: none.",
         ),
       clientKey,
       version: version.exactOptional(),
@@ -319,26 +254,14 @@ export const sourceRoutes = defineRoutes("people", {
       cloud: cloudOptions.exactOptional(),
       password: z.string().max(maxPasswordLength).exactOptional(),
       clientKey,
-      source: text
-        .exactOptional()
-        .meta(
-          note(
-            "the source whose stored password is used where none is given",
-            "l'annuaire dont le mot de passe enregistré sert quand aucun n'est donné",
-          ),
-        ),
+      source: text.exactOptional().describe("The source whose stored password is used where none is given."),
     }),
     answer: z.object({
       problem: problem.exactOptional(),
       failures: z
         .array(problem)
         .exactOptional()
-        .meta(
-          note(
-            "servers that could not be read, although another could",
-            "serveurs illisibles, alors qu'un autre a répondu",
-          ),
-        ),
+        .describe("Servers that could not be read, although another could."),
       people: z.array(trialPerson),
       attributes: z.array(z.object({ name: z.string(), example: z.string() })),
     }),
@@ -372,12 +295,7 @@ export const sourceRoutes = defineRoutes("people", {
         .int()
         .min(1)
         .exactOptional()
-        .meta(
-          note(
-            "the number of departures that the administrator confirms",
-            "le nombre de départs que l'administrateur confirme",
-          ),
-        ),
+        .describe("The number of departures that the administrator confirms."),
     }),
     answer: sourceView,
   },

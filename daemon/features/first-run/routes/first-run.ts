@@ -23,13 +23,11 @@ const step = z.enum([
 
 export const firstRunView = z
   .object({
-    /** True while the setup wizard of a new box is not finished. */
-    open: z.boolean(),
+    open: z.boolean().describe("True while the setup wizard of a new box is not finished."),
     step: step.exactOptional(),
     printer: z.string().exactOptional(),
     person: z.string().exactOptional(),
-    /** The name of a terminal that has a working card reader. */
-    reader: z.string().exactOptional(),
+    reader: z.string().exactOptional().describe("The name of a terminal that has a working card reader."),
   })
   .meta({ id: "FirstRun" });
 export type FirstRunView = z.output<typeof firstRunView>;
@@ -39,32 +37,35 @@ export type FirstStepView = z.output<typeof firstStepView>;
 const stepsView = z.object({ steps: z.array(firstStepView) });
 
 const schoolGroup = z.object({
-  /** The group that a list's people are put in. It may not exist yet. */
-  group: z.string(),
-  /** All groups of this kind that have members. */
-  groups: z.array(z.string()),
-  /** The classes or departments of their members. */
-  departments: z.array(z.string()),
+  group: z.string().describe("The group that a list's people are put in. It may not exist yet."),
+  groups: z.array(z.string()).describe("All groups of this kind that have members."),
+  departments: z.array(z.string()).describe("The classes or departments of their members."),
 });
 const schoolView = z.object({ pupils: schoolGroup, staff: schoolGroup, noColor: schoolGroup });
 export type SchoolView = z.output<typeof schoolView>;
 
 const readiness = z.object({
-  /** The people for whom a black page is decided alike, without the caller. Empty while there is no printer. */
-  lines: z.array(
-    z.object({
-      audience: z.enum(audiences),
-      pays: z.enum(payerKinds),
-      /** Why they cannot print. */
-      obstacle: z.enum(obstacles).exactOptional(),
-      lacksDepartment: z.boolean(),
-      people: z.int(),
-      /** The first 500, if they cannot print. */
-      users: z.array(z.object({ id: z.string(), login: z.string() })),
-    }),
-  ),
-  /** The logins of those who have no password, neither here nor in a directory. No line counts them as able. */
-  withoutPassword: z.array(z.string()),
+  lines: z
+    .array(
+      z.object({
+        audience: z.enum(audiences),
+        pays: z.enum(payerKinds),
+        obstacle: z.enum(obstacles).exactOptional().describe("Why they cannot print."),
+        lacksDepartment: z.boolean(),
+        people: z.int(),
+        users: z
+          .array(z.object({ id: z.string(), login: z.string() }))
+          .describe("The first 500, if they cannot print."),
+      }),
+    )
+    .describe(
+      "The people for whom a black page is decided alike, without the caller. Empty while there is no printer.",
+    ),
+  withoutPassword: z
+    .array(z.string())
+    .describe(
+      "The logins of those who have no password, neither here nor in a directory. No line counts them as able.",
+    ),
 });
 export type ReadinessView = z.output<typeof readiness>;
 
@@ -132,8 +133,7 @@ export const firstRunRoutes = defineRoutes("setup", {
     answer: z.object({
       pupils: schoolGroup.exactOptional(),
       staff: schoolGroup.exactOptional(),
-      /** True at a kind of place that has no public. */
-      isStaffOnly: z.boolean().exactOptional(),
+      isStaffOnly: z.boolean().exactOptional().describe("True at a kind of place that has no public."),
     }),
   },
   "POST /api/v1/first-run/terminal": {

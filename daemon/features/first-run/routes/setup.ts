@@ -49,11 +49,16 @@ export const setupRoutes = defineRoutes("setup", {
       name: text,
       password: newPassword,
       language: z.enum(["fr", "en"]).exactOptional(),
-      /** The caller will ask which networks carry logins. Until then a new place believes no bare user name. */
-      asksNetworks: z.literal(true).exactOptional(),
+      asksNetworks: z
+        .literal(true)
+        .exactOptional()
+        .describe(
+          "The caller will ask which networks carry logins. Until then a new place believes no bare user name.",
+        ),
     }),
-    /** `recoveryCode` is returned only here. */
-    answer: sessionView.extend({ recoveryCode: z.string().exactOptional() }),
+    answer: sessionView
+      .extend({ recoveryCode: z.string().exactOptional() })
+      .describe("`recoveryCode` is returned only here."),
   },
   "POST /api/v1/setup/membership": {
     summary: {

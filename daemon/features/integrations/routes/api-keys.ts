@@ -15,15 +15,20 @@ const apiKey = z
     createdAt: time,
     by: z.string(),
     endsAt: time.exactOptional(),
-    /** Login of the administrator with whose rights the key ends. Absent for a key of the token or socket. */
-    maker: z.string().exactOptional(),
+    maker: z
+      .string()
+      .exactOptional()
+      .describe(
+        "Login of the administrator with whose rights the key ends. Absent for a key of the token or socket.",
+      ),
     makerName: z.string().exactOptional(),
-    /** When the maker's rights end or ended. */
-    makerEndsAt: time.exactOptional(),
-    /** `ended`: it ended with its maker's rights. `orphaned`: its maker left under an earlier version. */
-    state: z.enum(["works", "expired", "ended", "orphaned"]),
-    /** When the key was last used, to the hour. */
-    seenAt: time.exactOptional(),
+    makerEndsAt: time.exactOptional().describe("When the maker's rights end or ended."),
+    state: z
+      .enum(["works", "expired", "ended", "orphaned"])
+      .describe(
+        "`ended`: it ended with its maker's rights. `orphaned`: its maker left under an earlier version.",
+      ),
+    seenAt: time.exactOptional().describe("When the key was last used, to the hour."),
   })
   .meta({ id: "ApiKey" });
 export type ApiKeyView = z.output<typeof apiKey>;

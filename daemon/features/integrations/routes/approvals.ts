@@ -2,7 +2,7 @@
 // they need it.
 import { z } from "zod";
 import { largeActs } from "#domain/access/approval.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, byName, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const rule = z.object({ amount: moneyOut, people: z.int() });
@@ -13,21 +13,16 @@ const largeAct = z
     kind: z.enum(largeActs),
     by: z.string(),
     byName,
-    /** The name of the person behind the login in `judge`. */
-    judgeName: z.string().exactOptional(),
+    judgeName: z.string().exactOptional().describe("The name of the person behind the login in `judge`."),
     at: time,
-    /** Deadline for the approval. */
-    until: time,
+    until: time.describe("Deadline for the approval."),
     people: z.int(),
     amount: moneyOut.exactOptional(),
-    /** Name of the affected user, if there is only one. */
-    name: z.string().exactOptional(),
-    /** Name of the affected key, sign-in service or directory. */
-    subject: z.string().exactOptional(),
-    /** The new limits, if the operation changes the approval rule itself. */
-    rule: rule.exactOptional(),
+    name: z.string().exactOptional().describe("Name of the affected user, if there is only one."),
+    subject: z.string().exactOptional().describe("Name of the affected key, sign-in service or directory."),
+    rule: rule.exactOptional().describe("The new limits, if the operation changes the approval rule itself."),
     state: z.enum(["waiting", "approved", "refused", "done", "failed", "expired"]),
-    judge: z.string().exactOptional().meta(note("Who approved or refused it", "qui l'a approuvé ou refusé")),
+    judge: z.string().exactOptional().describe("Who approved or refused it."),
   })
   .meta({ id: "LargeAct" });
 export type LargeActView = z.output<typeof largeAct>;

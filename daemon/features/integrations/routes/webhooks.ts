@@ -1,23 +1,12 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
 import { webhookTopics } from "#domain/reports/webhook.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 
 const params = z.object({ hook: z.uuid() });
-const status = z
-  .int()
-  .exactOptional()
-  .meta(
-    note(
-      "HTTP status of the receiver; absent: no answer",
-      "statut HTTP du destinataire ; absent : pas de réponse",
-    ),
-  );
-const why = z
-  .string()
-  .exactOptional()
-  .meta(note("Who refused the connection, and what to do", "Qui a refusé la connexion, et que faire"));
+const status = z.int().exactOptional().describe("HTTP status of the receiver; absent: no answer.");
+const why = z.string().exactOptional().describe("Who refused the connection, and what to do.");
 const topics = z.array(z.enum(webhookTopics)).min(1).max(webhookTopics.length);
 
 const webhook = z
@@ -29,14 +18,10 @@ const webhook = z
     failure: z
       .object({ since: time, tries: z.int(), next: time, status, problem: z.string().exactOptional(), why })
       .exactOptional()
-      .meta(
-        note(
-          "Delivery is failing, and all later events are queued",
-          "l'envoi échoue, et les événements suivants attendent",
-        ),
-      ),
-    /** The most recent deliveries, newest first. */
-    last: z.array(z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() })),
+      .describe("Delivery is failing, and all later events are queued."),
+    last: z
+      .array(z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() }))
+      .describe("The most recent deliveries, newest first."),
   })
   .meta({ id: "Webhook" });
 export type WebhookView = z.output<typeof webhook>;

@@ -8,25 +8,27 @@ import { myJobView } from "./my-jobs.ts";
 const delegationView = z.object({
   login: z.string(),
   name: z.string(),
-  /** When the delegation ends, in ms since 1970. */
-  until: time,
-  /** Set if it lasts until somebody ends it. `until` is then in the year 9999. */
-  endless: z.literal(true).exactOptional(),
+  until: time.describe("When the delegation ends, in ms since 1970."),
+  endless: z
+    .literal(true)
+    .exactOptional()
+    .describe("Set if it lasts until somebody ends it. `until` is then in the year 9999."),
 });
 const delegationsView = z
   .object({
-    /** People who may release this person's documents. */
-    given: z.array(delegationView),
-    /** People whose documents this person may release. */
-    received: z.array(delegationView),
+    given: z.array(delegationView).describe("People who may release this person's documents."),
+    received: z.array(delegationView).describe("People whose documents this person may release."),
   })
   .meta({ id: "Delegations" });
 export type DelegationsView = z.output<typeof delegationsView>;
 
 const params = z.object({ login: typedLogin });
 const to = z.object({ to: typedLogin });
-/** `until` is the delegation's last day, in the site's time zone. Without it, the delegation has no end. */
-const body = z.strictObject({ until: z.iso.date().exactOptional() });
+const body = z
+  .strictObject({ until: z.iso.date().exactOptional() })
+  .describe(
+    "`until` is the delegation's last day, in the site's time zone. Without it, the delegation has no end.",
+  );
 
 export const delegationRoutes = defineRoutes("me", {
   "GET /api/v1/users/{login}/delegations": {

@@ -5,26 +5,24 @@ import { time } from "#http/schemas/shapes.ts";
 
 const plainPrinting = z
   .object({
-    /** Whether IPP is answered without TLS: the setting `listen.plainIpp`. */
-    open: z.boolean(),
-    /** Whether this box takes jobs over TLS. */
-    tls: z.boolean(),
-    /** The time from which the list is complete. */
-    since: time,
-    /** One entry for each computer, user and protocol, the latest first. */
-    senders: z.array(
-      z.object({
-        address: z.string(),
-        /** Absent if the jobs had no owner. */
-        user: z.object({ login: z.string(), name: z.string() }).exactOptional(),
-        /** "ipp", "lpd" or "socket". */
-        protocol: z.string(),
-        /** The queue of the last job. */
-        queue: z.string(),
-        jobs: z.int(),
-        lastAt: time,
-      }),
-    ),
+    open: z.boolean().describe("Whether IPP is answered without TLS: the setting `listen.plainIpp`."),
+    tls: z.boolean().describe("Whether this box takes jobs over TLS."),
+    since: time.describe("The time from which the list is complete."),
+    senders: z
+      .array(
+        z.object({
+          address: z.string(),
+          user: z
+            .object({ login: z.string(), name: z.string() })
+            .exactOptional()
+            .describe("Absent if the jobs had no owner."),
+          protocol: z.string().describe('"ipp", "lpd" or "socket".'),
+          queue: z.string().describe("The queue of the last job."),
+          jobs: z.int(),
+          lastAt: time,
+        }),
+      )
+      .describe("One entry for each computer, user and protocol, the latest first."),
   })
   .meta({ id: "PlainPrinting" });
 export type PlainPrintingView = z.output<typeof plainPrinting>;

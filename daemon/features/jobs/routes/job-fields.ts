@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { namePattern } from "#domain/ids.ts";
 import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "#domain/jobs/job-field.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { text } from "#http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);
@@ -12,18 +12,15 @@ export const jobFieldValues = z.record(name, value);
 
 export const jobField = z
   .object({
-    /** The field's key, used as its column heading in exported files. It never changes. */
-    name,
+    name: name.describe("The field's key, used as its column heading in exported files. It never changes."),
     title: text,
-    required: z
-      .boolean()
-      .meta(note("Jobs print only once this field is filled in", "sans valeur, rien ne s'imprime")),
+    required: z.boolean().describe("Jobs print only once this field is filled in."),
     choices: z
       .array(value.min(1))
       .min(1)
       .max(maxJobFieldChoices)
       .exactOptional()
-      .meta(note("Only these values; absent: any text", "seulement ces valeurs ; absent : tout texte")),
+      .describe("Only these values; absent: any text."),
   })
   .meta({ id: "JobField" });
 export type JobFieldView = z.output<typeof jobField>;

@@ -6,7 +6,7 @@ import { jobEnds } from "#domain/money/ledger.ts";
 import { copierServices } from "#domain/printers/copier.ts";
 import { savingCauses, savingFilters } from "#domain/reports/saving.ts";
 import { jobMoney, movedCharge } from "#features/credit/routes.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
@@ -33,174 +33,212 @@ export type { SavingFilter } from "#domain/reports/saving.ts";
 export const jobView = z
   .object({
     id: z.string(),
-    /** The job's number, unique only within one box. */
-    number: z.int(),
-    /** The box that numbered the job, if it is not this box. */
-    box: z.string().exactOptional(),
+    number: z.int().describe("The job's number, unique only within one box."),
+    box: z.string().exactOptional().describe("The box that numbered the job, if it is not this box."),
     queue: z.string(),
     queueTitle: z.string().exactOptional(),
-    /** Set for a copy, scan or fax made at a copier; absent for a print. */
-    service: z.enum(copierServices).exactOptional(),
+    service: z
+      .enum(copierServices)
+      .exactOptional()
+      .describe("Set for a copy, scan or fax made at a copier; absent for a print."),
     title: z.string(),
     state: z.string(),
     reasons: z.array(z.string()),
     held: z.boolean(),
     login: z.string().exactOptional(),
-    /** The name of the person with this login. */
-    userName: z.string().exactOptional(),
+    userName: z.string().exactOptional().describe("The name of the person with this login."),
     named: z.string(),
     strength: z.enum(["none", "named", "bound", "proven"]),
-    /** How the box found who sent the job, in order. */
-    senderSteps: z.array(z.enum(senderSteps)).exactOptional(),
-    /** When the job was submitted. Like `copies`, it is absent once the job exists only in the ledger. */
-    createdAt: time.exactOptional(),
-    /** Network address of the sender, until the job ends. */
-    address: z.string().exactOptional(),
-    printer: z.string().exactOptional(),
-    /** The budget that pays or paid, or the establishment. Absent if it is the owner's credit. */
-    purse: purse.exactOptional(),
-    /** Account or project named by the client. */
-    activity: z.string().exactOptional(),
-    /**
-     * For an ended job: the code of the activity that the print client asked to charge the job to. Set only
-     * if that code matched no activity that could be charged.
-     */
-    namedActivity: z.string().exactOptional(),
-    fields: jobFieldValues
+    senderSteps: z
+      .array(z.enum(senderSteps))
       .exactOptional()
-      .meta(note("Custom job fields, by name", "champs personnalisés, par nom")),
+      .describe("How the box found who sent the job, in order."),
+    createdAt: time
+      .exactOptional()
+      .describe(
+        "When the job was submitted. Like `copies`, it is absent once the job exists only in the ledger.",
+      ),
+    address: z.string().exactOptional().describe("Network address of the sender, until the job ends."),
+    printer: z.string().exactOptional(),
+    purse: purse
+      .exactOptional()
+      .describe("The budget that pays or paid, or the establishment. Absent if it is the owner's credit."),
+    activity: z.string().exactOptional().describe("Account or project named by the client."),
+    namedActivity: z
+      .string()
+      .exactOptional()
+      .describe(
+        "For an ended job: the code of the activity that the print client asked to charge the job to. Set only if that code matched no activity that could be charged.",
+      ),
+    fields: jobFieldValues.exactOptional().describe("Custom job fields, by name."),
     format: z.string().exactOptional(),
     bytes: z.int().exactOptional(),
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
     colorEstimated,
-    /** Number of impressions that should have been printed; present only if fewer were. */
-    expected: z.int().exactOptional(),
+    expected: z
+      .int()
+      .exactOptional()
+      .describe("Number of impressions that should have been printed; present only if fewer were."),
     sheets: z.int().exactOptional(),
-    /**
-     * For a held job, its current price. For an ended job that was not charged to any user, its final price.
-     * Absent if unknown.
-     */
-    price: moneyOut.exactOptional(),
-    /** For a held job whose owner has a quota that offers pages. */
-    offer: offerView.exactOptional(),
-    /** For an ended job: what was offered of it. */
-    offered: offeredUse.exactOptional(),
-    /** The box that keeps a second copy of the job's document. */
-    copyOn: z.string().exactOptional(),
-    /**
-     * Set if none of the boxes that store the job's document is reachable. Gives the box that received the
-     * job, and when that box last answered.
-     */
-    away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
-    approver: z
+    price: moneyOut
+      .exactOptional()
+      .describe(
+        "For a held job, its current price. For an ended job that was not charged to any user, its final price. Absent if unknown.",
+      ),
+    offer: offerView.exactOptional().describe("For a held job whose owner has a quota that offers pages."),
+    offered: offeredUse.exactOptional().describe("For an ended job: what was offered of it."),
+    copyOn: z.string().exactOptional().describe("The box that keeps a second copy of the job's document."),
+    away: z
+      .object({ box: z.string(), seenAt: time.exactOptional() })
+      .exactOptional()
+      .describe(
+        "Set if none of the boxes that store the job's document is reachable. Gives the box that received the job, and when that box last answered.",
+      ),
+    approver: z.string().exactOptional().describe("Whose approval the job awaits."),
+    problem: z
       .string()
       .exactOptional()
-      .meta(note("Whose approval the job awaits", "Qui doit encore donner son accord")),
-    /** Refusal code that says why the job cannot be printed as it is. */
-    problem: z.string().exactOptional(),
+      .describe("Refusal code that says why the job cannot be printed as it is."),
     sentence: z.string().exactOptional(),
     endedAt: time.exactOptional(),
     charged: moneyOut.exactOptional(),
-    /** For an ended job that a print rule stamped: the number on its pages, which also addresses the job. */
-    watermark: z.string().exactOptional(),
-    /** Money saved on this job, by cause. */
-    saved: z.partialRecord(z.enum([...savingCauses, "declined"]), moneyOut).exactOptional(),
-    /** Why the job ended: keywords, or the reason typed by the person who ended it. */
-    reason: z.string().exactOptional(),
-    /** Who deleted or stopped the job, or who released it on the owner's behalf. */
-    by: z.string().exactOptional(),
+    watermark: z
+      .string()
+      .exactOptional()
+      .describe(
+        "For an ended job that a print rule stamped: the number on its pages, which also addresses the job.",
+      ),
+    saved: z
+      .partialRecord(z.enum([...savingCauses, "declined"]), moneyOut)
+      .exactOptional()
+      .describe("Money saved on this job, by cause."),
+    reason: z
+      .string()
+      .exactOptional()
+      .describe("Why the job ended: keywords, or the reason typed by the person who ended it."),
+    by: z
+      .string()
+      .exactOptional()
+      .describe("Who deleted or stopped the job, or who released it on the owner's behalf."),
     byName,
-    /** True if the job will be deleted in a few seconds, unless that is undone. */
-    deleting: z.literal(true).exactOptional(),
-    /** True if the printer's report did not prove how many pages were printed. */
-    unproven: z.literal(true).exactOptional(),
-    /** For a stopped job: the id of the job that its rest became. */
-    restJob: z.string().exactOptional(),
-    /** For a later part of a job: its rest after a stop or beyond a budget, or pages that came out after a stop. */
-    part: z.enum(["rest", "late"]).exactOptional(),
-    /** For a rest that waits or prints. */
+    deleting: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if the job will be deleted in a few seconds, unless that is undone."),
+    unproven: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if the printer's report did not prove how many pages were printed."),
+    restJob: z
+      .string()
+      .exactOptional()
+      .describe("For a stopped job: the id of the job that its rest became."),
+    part: z
+      .enum(["rest", "late"])
+      .exactOptional()
+      .describe(
+        "For a later part of a job: its rest after a stop or beyond a budget, or pages that came out after a stop.",
+      ),
     rest: z
       .object({
-        /** Where the print stopped. */
-        printer: z.string(),
-        /** Where the rest begins. Without a page, unfinished copies begin again. */
-        page: z.int().exactOptional(),
+        printer: z.string().describe("Where the print stopped."),
+        page: z
+          .int()
+          .exactOptional()
+          .describe("Where the rest begins. Without a page, unfinished copies begin again."),
         copy: z.int().exactOptional(),
-        /** Set until a person has chosen the page, if the printer did not prove it. */
-        suggested: z.literal(true).exactOptional(),
-        /** Set if the first printer did not confirm the cancellation. */
-        mayComeOut: z.literal(true).exactOptional(),
+        suggested: z
+          .literal(true)
+          .exactOptional()
+          .describe("Set until a person has chosen the page, if the printer did not prove it."),
+        mayComeOut: z
+          .literal(true)
+          .exactOptional()
+          .describe("Set if the first printer did not confirm the cancellation."),
       })
-      .exactOptional(),
-    /** Why an administrator should review the job. */
-    review: z.string().exactOptional(),
+      .exactOptional()
+      .describe("For a rest that waits or prints."),
+    review: z.string().exactOptional().describe("Why an administrator should review the job."),
   })
   .meta({ id: "Job" });
 export type JobView = z.output<typeof jobView>;
 
-/**
- * A printer on which a held job could be printed. In a list of these, the first is the cheapest printer that
- * can print the job now and unchanged. Printers that cannot print the job come last.
- */
-export const jobPlace = z.object({
-  printer: z.string(),
-  /** The printer's display title, if it has one. */
-  title: z.string().exactOptional(),
-  state: z.string(),
-  price: moneyOut.exactOptional(),
-  /** Present if the owner has a quota that offers pages. */
-  offer: offerView.exactOptional(),
-  /** The budget that pays the price, or the establishment. Absent if it is the owner's credit. */
-  purse: purse.exactOptional(),
-  /** How much the owner's credit lacks for this price. */
-  missing: moneyOut.exactOptional(),
-  /** Why a release at this price would be refused: a quota, the credit or a budget has too little. */
-  lacks: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
-  /** How the print would differ from the document as sent, in the reader's language. */
-  otherwise: z.array(z.string()).exactOptional(),
-  asksSize: z
-    .literal(true)
-    .exactOptional()
-    .meta(
-      note(
-        "The job would change size, as `otherwise` says, and so does not print by itself",
-        "L'impression changerait de format, comme l'indique `otherwise`, et ne part donc pas seule",
+export const jobPlace = z
+  .object({
+    printer: z.string(),
+    title: z.string().exactOptional().describe("The printer's display title, if it has one."),
+    state: z.string(),
+    price: moneyOut.exactOptional(),
+    offer: offerView.exactOptional().describe("Present if the owner has a quota that offers pages."),
+    purse: purse
+      .exactOptional()
+      .describe("The budget that pays the price, or the establishment. Absent if it is the owner's credit."),
+    missing: moneyOut.exactOptional().describe("How much the owner's credit lacks for this price."),
+    lacks: z
+      .object({ code: z.string(), sentence: z.string() })
+      .exactOptional()
+      .describe(
+        "Why a release at this price would be refused: a quota, the credit or a budget has too little.",
       ),
-    ),
-  /** Changes that the print rules make to the job at this printer. */
-  ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
-  /** The activity (a project or cost centre) to which a print rule charges the job. */
-  ruledActivity: z.string().exactOptional(),
-  /**
-   * A token that stands for what the print rules and the paper do to the job at this printer. Send it with the
-   * request that releases the job. If this field is absent, send `none` instead.
-   */
-  effect: z.string().exactOptional(),
-  /** True if the owner may override a rule that prints the job in black. */
-  keepsColor: z.literal(true).exactOptional(),
-  /** Cheaper printer that a rule suggests, with the price there. */
-  cheaper: z
-    .object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() })
-    .exactOptional(),
-  /** Present while the print lacks somebody's approval. `inBlack` is its price in black, if that needs none. */
-  approval: z
-    .object({ sentence: z.string(), mayAsk: z.boolean(), inBlack: moneyOut.exactOptional() })
-    .exactOptional(),
-  /** The black-and-white price, if the printer refuses the job only because of its colour. */
-  inBlack: moneyOut.exactOptional(),
-  /** Why the job cannot be printed on this printer, in the reader's language. */
-  sentence: z.string().exactOptional(),
-});
+    otherwise: z
+      .array(z.string())
+      .exactOptional()
+      .describe("How the print would differ from the document as sent, in the reader's language."),
+    asksSize: z
+      .literal(true)
+      .exactOptional()
+      .describe("The job would change size, as `otherwise` says, and so does not print by itself."),
+    ruled: z
+      .array(z.enum(["black", "two-sided", "confidential", "watermark"]))
+      .exactOptional()
+      .describe("Changes that the print rules make to the job at this printer."),
+    ruledActivity: z
+      .string()
+      .exactOptional()
+      .describe("The activity (a project or cost centre) to which a print rule charges the job."),
+    effect: z
+      .string()
+      .exactOptional()
+      .describe(
+        "A token that stands for what the print rules and the paper do to the job at this printer. Send it with the request that releases the job. If this field is absent, send `none` instead.",
+      ),
+    keepsColor: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if the owner may override a rule that prints the job in black."),
+    cheaper: z
+      .object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() })
+      .exactOptional()
+      .describe("Cheaper printer that a rule suggests, with the price there."),
+    approval: z
+      .object({ sentence: z.string(), mayAsk: z.boolean(), inBlack: moneyOut.exactOptional() })
+      .exactOptional()
+      .describe(
+        "Present while the print lacks somebody's approval. `inBlack` is its price in black, if that needs none.",
+      ),
+    inBlack: moneyOut
+      .exactOptional()
+      .describe("The black-and-white price, if the printer refuses the job only because of its colour."),
+    sentence: z
+      .string()
+      .exactOptional()
+      .describe("Why the job cannot be printed on this printer, in the reader's language."),
+  })
+  .describe(
+    "A printer on which a held job could be printed. In a list of these, the first is the cheapest printer that can print the job now and unchanged. Printers that cannot print the job come last.",
+  );
 
 export type JobPlace = z.output<typeof jobPlace>;
 
-/**
- * The token for what the print rules do to the job (`effect`), as it was when the user was shown the printer,
- * or `none`. The request to release the job is refused if the rules now have a different effect.
- */
-export const shownEffect = z.string().max(maxEffectLength).exactOptional();
+export const shownEffect = z
+  .string()
+  .max(maxEffectLength)
+  .exactOptional()
+  .describe(
+    "The token for what the print rules do to the job (`effect`), as it was when the user was shown the printer, or `none`. The request to release the job is refused if the rules now have a different effect.",
+  );
 
 const attributeFilter = z.string().trim().max(maxTextLength).exactOptional();
 const nonNegativeInt = z.coerce.number().int().min(0);
@@ -221,26 +259,30 @@ export const jobRoutes = defineRoutes("jobs", {
       review: queryBoolean.exactOptional(),
       user: typedLogin.exactOptional(),
       printer: printerName.exactOptional(),
-      /** Only live jobs that wait for this printer, released or held. */
-      waitsFor: printerName.exactOptional(),
-      /** Only jobs that ended in this state. */
-      state: z.enum(jobEnds).exactOptional(),
-      /** Only ended jobs that printed at least one page or, if `false`, none. */
-      printed: queryBoolean.exactOptional(),
-      /** Only jobs submitted (for ended jobs: ended) at or after `from` and before `to`, in ms since 1970. */
-      from: nonNegativeInt.exactOptional(),
+      waitsFor: printerName
+        .exactOptional()
+        .describe("Only live jobs that wait for this printer, released or held."),
+      state: z.enum(jobEnds).exactOptional().describe("Only jobs that ended in this state."),
+      printed: queryBoolean
+        .exactOptional()
+        .describe("Only ended jobs that printed at least one page or, if `false`, none."),
+      from: nonNegativeInt
+        .exactOptional()
+        .describe(
+          "Only jobs submitted (for ended jobs: ended) at or after `from` and before `to`, in ms since 1970.",
+        ),
       to: nonNegativeInt.exactOptional(),
-      /**
-       * Only ended jobs with this group, department, activity, format or source. An empty value selects jobs
-       * that lack the attribute.
-       */
-      group: attributeFilter,
+      group: attributeFilter.describe(
+        "Only ended jobs with this group, department, activity, format or source. An empty value selects jobs that lack the attribute.",
+      ),
       department: attributeFilter,
       activity: attributeFilter,
       format: attributeFilter,
       source: attributeFilter,
-      /** Only ended jobs on which money was saved, either by the given cause or by any cause. */
-      saved: z.enum(savingFilters).exactOptional(),
+      saved: z
+        .enum(savingFilters)
+        .exactOptional()
+        .describe("Only ended jobs on which money was saved, either by the given cause or by any cause."),
       ...listQuery(["number", "title", "user", "state", "queue", "since"], "since"),
     }),
     answer: z.object({ jobs: z.array(jobView), ...pageView }),
@@ -273,15 +315,27 @@ export const jobRoutes = defineRoutes("jobs", {
     params,
     body: z.strictObject({
       amount: z.int().min(0).exactOptional(),
-      /**
-       * Number of pages to refund. The price of these pages is refunded, unless `amount` is given. If `pages`
-       * is omitted, it is computed in proportion to the amount refunded.
-       */
-      pages: z.int().min(0).max(1_000_000).exactOptional(),
-      /** How many of the refunded pages are in colour. If omitted, the same proportion as in the job. */
-      colorPages: z.int().min(0).max(1_000_000).exactOptional(),
-      /** Which charge to refund, if the job has several. Defaults to the first. */
-      charge: z.string().max(256).exactOptional(),
+      pages: z
+        .int()
+        .min(0)
+        .max(1_000_000)
+        .exactOptional()
+        .describe(
+          "Number of pages to refund. The price of these pages is refunded, unless `amount` is given. If `pages` is omitted, it is computed in proportion to the amount refunded.",
+        ),
+      colorPages: z
+        .int()
+        .min(0)
+        .max(1_000_000)
+        .exactOptional()
+        .describe(
+          "How many of the refunded pages are in colour. If omitted, the same proportion as in the job.",
+        ),
+      charge: z
+        .string()
+        .max(256)
+        .exactOptional()
+        .describe("Which charge to refund, if the job has several. Defaults to the first."),
       reason: text,
     }),
     answer: z.object({ givenBack: moneyOut, pages: z.int(), balance: moneyOut }),
@@ -298,10 +352,14 @@ export const jobRoutes = defineRoutes("jobs", {
     repeat: "runs-again",
     params,
     body: z.strictObject({
-      /** The credit of the job's owner, or a budget of which they are a member. */
-      purse,
-      /** Which charge to move. Defaults to the first. With it, a late repeat cannot undo a later move. */
-      charge: z.string().max(256).exactOptional(),
+      purse: purse.describe("The credit of the job's owner, or a budget of which they are a member."),
+      charge: z
+        .string()
+        .max(256)
+        .exactOptional()
+        .describe(
+          "Which charge to move. Defaults to the first. With it, a late repeat cannot undo a later move.",
+        ),
       reason: text,
     }),
     answer: movedCharge,
@@ -332,10 +390,14 @@ export const jobRoutes = defineRoutes("jobs", {
       printer: printerName,
       shown: z.int().min(0).exactOptional(),
       effect: shownEffect,
-      /** The activity (a project or cost centre) to charge. It must be one of those of the job's owner. */
-      activity: text.exactOptional(),
-      /** Who pays, instead of the preset purse. It must be one of those of the job's owner. */
-      purse: purse.exactOptional(),
+      activity: text
+        .exactOptional()
+        .describe(
+          "The activity (a project or cost centre) to charge. It must be one of those of the job's owner.",
+        ),
+      purse: purse
+        .exactOptional()
+        .describe("Who pays, instead of the preset purse. It must be one of those of the job's owner."),
     }),
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
   },
@@ -394,8 +456,9 @@ export const jobRoutes = defineRoutes("jobs", {
     permission: "jobs.change",
     ...usualSafeguards,
     params,
-    /** The target queue, given by its name or by one of its printers. */
-    body: z.strictObject({ queue: queueName.exactOptional(), printer: printerName.exactOptional() }),
+    body: z
+      .strictObject({ queue: queueName.exactOptional(), printer: printerName.exactOptional() })
+      .describe("The target queue, given by its name or by one of its printers."),
     answer: jobView,
   },
 });

@@ -6,20 +6,22 @@ import { done, queueName, time } from "#http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
 
 const params = z.object({ cloud: z.enum(["nextcloud"]) });
-/** One segment of a path. It may not be `.` or `..`, or contain a slash. */
 const name = z
   .string()
   .min(1)
   .max(255)
-  .regex(/^(?!\.{1,2}$)[^/]+$/);
+  .regex(/^(?!\.{1,2}$)[^/]+$/)
+  .describe("One segment of a path. It may not be `.` or `..`, or contain a slash.");
 const path = z.array(name).max(50);
 
 const cloud = z
   .object({
     kind: z.enum(["nextcloud"]),
     address: z.string(),
-    /** The user's login at the cloud; absent until they have granted access. */
-    login: z.string().exactOptional(),
+    login: z
+      .string()
+      .exactOptional()
+      .describe("The user's login at the cloud; absent until they have granted access."),
     since: time.exactOptional(),
   })
   .meta({ id: "MyCloud" });

@@ -7,20 +7,22 @@ import { priceBreakdownFields, priceLine } from "#http/schemas/price-line.ts";
 import { count, jobId, moneyOut, queryBoolean, text, time } from "#http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";
 
-/**
- * `receipt` is the id of the job's charge, if any. `refundablePages` is the number of pages for which a
- * refund can be requested.
- */
 const myEndedJob = jobView
   .extend({
     ...priceBreakdownFields,
     receipt: z.string().exactOptional(),
     refundablePages: z.int().exactOptional(),
-    /** Set while its document is kept, so that `POST /api/v1/me/jobs/{job}/keep` makes it wait again. */
-    kept: z.literal(true).exactOptional(),
-    /** What an operator has refunded since. */
-    givenBack: moneyOut.exactOptional(),
+    kept: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "Set while its document is kept, so that `POST /api/v1/me/jobs/{job}/keep` makes it wait again.",
+      ),
+    givenBack: moneyOut.exactOptional().describe("What an operator has refunded since."),
   })
+  .describe(
+    "`receipt` is the id of the job's charge, if any. `refundablePages` is the number of pages for which a refund can be requested.",
+  )
   .meta({ id: "MyEndedJob" });
 export type MyEndedJobView = z.output<typeof myEndedJob>;
 
@@ -75,11 +77,11 @@ export const myHistoryRoutes = defineRoutes("me", {
       jobs: z.int(),
       mono: z.int(),
       color: z.int(),
-      /** Impressions by service, with whole percentages that sum to 100. */
-      services: z.object({ copy: serviceShare, print: serviceShare, scan: serviceShare, fax: serviceShare }),
+      services: z
+        .object({ copy: serviceShare, print: serviceShare, scan: serviceShare, fax: serviceShare })
+        .describe("Impressions by service, with whole percentages that sum to 100."),
       sheets: z.int(),
-      /** Sheets saved by two-sided printing. */
-      spared: z.int(),
+      spared: z.int().describe("Sheets saved by two-sided printing."),
       charged: moneyOut,
       paper: z.object({ trees: z.number(), sheetsPerTree: z.int(), source: z.string() }),
     }),

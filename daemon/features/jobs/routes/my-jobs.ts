@@ -35,99 +35,120 @@ const papers = ["a5", "a4", "a3", "letter", "legal", "ledger"] as const satisfie
 export const myJobView = jobView
   .extend({
     places: z.array(jobPlace),
-    /** The print room order that this job belongs to. */
-    order: z.string().exactOptional(),
+    order: z.string().exactOptional().describe("The print room order that this job belongs to."),
     color: z.enum(["auto", "monochrome", "color"]),
     sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
-    /** Pages per side, or booklet. */
-    layout,
+    layout: layout.describe("Pages per side, or booklet."),
     finishing,
-    /** Finishings to choose from: those that a printer of the job's queue offers, and the current one. */
-    finishings: z.array(finishing),
-    /**
-     * Trays, paper types and other print options to choose from. Lists the values that any printer of the
-     * job's queue offers, and the values that the job already has.
-     */
-    options: z.array(optionChoice),
-    /** The paper size. `own` prints each page on paper of that page's size. */
-    paper: z.enum(["own", ...papers, "other"]),
-    /** Paper sizes to choose from: those that a printer of the job's queue has, and the current one. */
-    papers: z.array(z.enum(["own", ...papers, "other"])),
-    /** Questions that the owner must answer before the job is printed. */
+    finishings: z
+      .array(finishing)
+      .describe(
+        "Finishings to choose from: those that a printer of the job's queue offers, and the current one.",
+      ),
+    options: z
+      .array(optionChoice)
+      .describe(
+        "Trays, paper types and other print options to choose from. Lists the values that any printer of the job's queue offers, and the values that the job already has.",
+      ),
+    paper: z
+      .enum(["own", ...papers, "other"])
+      .describe("The paper size. `own` prints each page on paper of that page's size."),
+    papers: z
+      .array(z.enum(["own", ...papers, "other"]))
+      .describe(
+        "Paper sizes to choose from: those that a printer of the job's queue has, and the current one.",
+      ),
     asked: z
       .object({
         activities: z.array(z.string()).exactOptional(),
         agree: z.string().exactOptional(),
         fields: z.literal(true).exactOptional(),
       })
-      .exactOptional(),
-    /** Why a job that was expected to print waits for its owner. */
+      .exactOptional()
+      .describe("Questions that the owner must answer before the job is printed."),
     question: z
       .object({
-        /** A refusal's code. Absent if nothing is left but to release the job. */
-        code: z.string().exactOptional(),
+        code: z
+          .string()
+          .exactOptional()
+          .describe("A refusal's code. Absent if nothing is left but to release the job."),
         sentence: z.string(),
-        /** The one of `places` to print at. */
-        printer: z.string(),
-        /** For a suggestion: the time until the job prints there without an answer. */
-        msLeft: z.int().exactOptional(),
-        /** Set if the box would choose among several printers instead. */
-        isPool: z.literal(true).exactOptional(),
+        printer: z.string().describe("The one of `places` to print at."),
+        msLeft: z
+          .int()
+          .exactOptional()
+          .describe("For a suggestion: the time until the job prints there without an answer."),
+        isPool: z
+          .literal(true)
+          .exactOptional()
+          .describe("Set if the box would choose among several printers instead."),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe("Why a job that was expected to print waits for its owner."),
     activity: z.string().exactOptional(),
-    /** Who can pay for a waiting job. Absent if the owner has only their credit, and that pays. */
-    purses: z.array(purseStanding).exactOptional(),
-    /**
-     * True if the user may choose more purses than are listed. A search with `GET /api/v1/me/purses` finds
-     * them.
-     */
-    hasMorePurses: z.literal(true).exactOptional(),
-    /** Custom fields that can be filled in for the job. */
-    extras: z.array(jobField).exactOptional(),
-    /** True if a preview of the first page is available. */
-    picture: z.literal(true).exactOptional(),
-    /** Every page has a picture, not only the first. */
-    pagePictures: z.literal(true).exactOptional(),
-    /** True if the job has colour pages with its current settings. */
-    colored: z.boolean(),
-    /** The page ranges, such as `1-3, 5`; empty for all pages. */
-    pages: z.string(),
-    /** Number of pages of the document, whatever range is printed. */
-    documentPages: z.int().exactOptional(),
-    /** True if the owner deleted the job and can still undo that. */
-    deleting: z.literal(true).exactOptional(),
-    /** Its owner may say that it is not theirs, by deleting it with `notMine`. */
-    mayDisown: z.literal(true).exactOptional(),
-    /**
-     * True if the same document was sent just before, so this job waits for the user to confirm the
-     * duplicate.
-     */
-    sentTwice: z.literal(true).exactOptional(),
-    /** For a scheduled job, the period in which it will print automatically. */
-    later: z.enum(holdPeriods).exactOptional(),
-    /** True if only the owner may release the job, even if they have delegates. */
-    confidential: z.literal(true).exactOptional(),
-    /** What the owner must enter before the job prints: the document's password or the job's PIN. */
-    lock: z.enum(["document", "pin"]).exactOptional(),
+    purses: z
+      .array(purseStanding)
+      .exactOptional()
+      .describe("Who can pay for a waiting job. Absent if the owner has only their credit, and that pays."),
+    hasMorePurses: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "True if the user may choose more purses than are listed. A search with `GET /api/v1/me/purses` finds them.",
+      ),
+    extras: z.array(jobField).exactOptional().describe("Custom fields that can be filled in for the job."),
+    picture: z.literal(true).exactOptional().describe("True if a preview of the first page is available."),
+    pagePictures: z.literal(true).exactOptional().describe("Every page has a picture, not only the first."),
+    colored: z.boolean().describe("True if the job has colour pages with its current settings."),
+    pages: z.string().describe("The page ranges, such as `1-3, 5`; empty for all pages."),
+    documentPages: z
+      .int()
+      .exactOptional()
+      .describe("Number of pages of the document, whatever range is printed."),
+    deleting: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if the owner deleted the job and can still undo that."),
+    mayDisown: z
+      .literal(true)
+      .exactOptional()
+      .describe("Its owner may say that it is not theirs, by deleting it with `notMine`."),
+    sentTwice: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "True if the same document was sent just before, so this job waits for the user to confirm the duplicate.",
+      ),
+    later: z
+      .enum(holdPeriods)
+      .exactOptional()
+      .describe("For a scheduled job, the period in which it will print automatically."),
+    confidential: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if only the owner may release the job, even if they have delegates."),
+    lock: z
+      .enum(["document", "pin"])
+      .exactOptional()
+      .describe("What the owner must enter before the job prints: the document's password or the job's PIN."),
   })
   .meta({ id: "MyJob" });
 export type MyJobView = z.output<typeof myJobView>;
 
-/** `payer` is the purse that paid, with what it has left now. */
-const lastPrintView = jobView.extend({ payer: purseStanding.exactOptional() });
+const lastPrintView = jobView
+  .extend({ payer: purseStanding.exactOptional() })
+  .describe("`payer` is the purse that paid, with what it has left now.");
 export type LastPrintView = z.output<typeof lastPrintView>;
 
 const wayView = z.object({
   way: z.enum(wayNames),
-  /** What a button says. For `add-credit`, where credit can be added. */
-  label: z.string(),
+  label: z.string().describe("What a button says. For `add-credit`, where credit can be added."),
   price: moneyOut,
-  /** The body of the request that changes the job in this way. */
   change: z
     .object({ color: z.literal("monochrome"), copies: z.int(), pages: z.string(), purse })
     .partial()
-    .exactOptional(),
+    .exactOptional()
+    .describe("The body of the request that changes the job in this way."),
 });
 export type WayView = z.output<typeof wayView>;
 
@@ -146,8 +167,7 @@ export const myJobRoutes = defineRoutes("me", {
     permission: "account-or-visit",
     query: z.object({
       ...pageQuery,
-      /** Also asks for the latest job that has printed. */
-      lastPrint: queryBoolean.exactOptional(),
+      lastPrint: queryBoolean.exactOptional().describe("Also asks for the latest job that has printed."),
     }),
     answer: z.object({
       jobs: z.array(myJobView),
@@ -163,12 +183,17 @@ export const myJobRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     answer: z.object({
-      /** Each can be claimed `until` ten minutes after it came. */
-      jobs: z.array(
-        z.object({ id: z.string(), createdAt: time, until: time, impressions: z.int().exactOptional() }),
-      ),
-      /** Why a job from this address is not offered: the address is shared, somebody else was signed in from it, the user name is another person's, or the ten minutes are over. */
-      withheld: z.enum(["shared", "busy", "name", "late"]).exactOptional(),
+      jobs: z
+        .array(
+          z.object({ id: z.string(), createdAt: time, until: time, impressions: z.int().exactOptional() }),
+        )
+        .describe("Each can be claimed `until` ten minutes after it came."),
+      withheld: z
+        .enum(["shared", "busy", "name", "late"])
+        .exactOptional()
+        .describe(
+          "Why a job from this address is not offered: the address is shared, somebody else was signed in from it, the user name is another person's, or the ten minutes are over.",
+        ),
     }),
   },
   "POST /api/v1/me/unclaimed/{job}": {
@@ -190,45 +215,54 @@ export const myJobRoutes = defineRoutes("me", {
     who: "person",
     permission: "account-or-visit",
     query: z.strictObject({
-      /** Comma-separated job ids, or numbers of jobs on this box. */
       jobs: z
         .string()
         .transform((text) => [...new Set(text.split(","))])
-        .pipe(z.array(jobRef).max(maxQuotedJobs)),
+        .pipe(z.array(jobRef).max(maxQuotedJobs))
+        .describe("Comma-separated job ids, or numbers of jobs on this box."),
     }),
     answer: z.object({
-      /** Printers that can print the most jobs come first, then the cheapest. */
-      places: z.array(
-        z.object({
-          printer: z.string(),
-          state: z.string(),
-          total: moneyOut,
-          /** How much the owner's credit lacks for all of `jobs`. */
-          missing: moneyOut.exactOptional(),
-          /** Those of `jobs` that more credit would not let print, for example because of a quota. */
-          refused: z.array(z.object({ id: z.string(), sentence: z.string() })).exactOptional(),
-          /** The sums of the jobs that are not refused. */
-          printable: z.object({
+      places: z
+        .array(
+          z.object({
+            printer: z.string(),
+            state: z.string(),
             total: moneyOut,
-            /** What quotas offer of them together. */
-            offer: offerView.exactOptional(),
-            missing: moneyOut.exactOptional(),
-            /** With `missing`, the ids of the jobs that the credit covers. */
-            covered: z.array(z.string()).exactOptional(),
+            missing: moneyOut
+              .exactOptional()
+              .describe("How much the owner's credit lacks for all of `jobs`."),
+            refused: z
+              .array(z.object({ id: z.string(), sentence: z.string() }))
+              .exactOptional()
+              .describe(
+                "Those of `jobs` that more credit would not let print, for example because of a quota.",
+              ),
+            printable: z
+              .object({
+                total: moneyOut,
+                offer: offerView.exactOptional().describe("What quotas offer of them together."),
+                missing: moneyOut.exactOptional(),
+                covered: z
+                  .array(z.string())
+                  .exactOptional()
+                  .describe("With `missing`, the ids of the jobs that the credit covers."),
+              })
+              .describe("The sums of the jobs that are not refused."),
+            jobs: z
+              .array(
+                z.object({
+                  id: z.string(),
+                  number: z.int(),
+                  price: moneyOut,
+                  purse: purse.exactOptional(),
+                  effect: z.string().exactOptional(),
+                  lines: z.array(priceLine).exactOptional(),
+                }),
+              )
+              .describe("The price of each job. `lines` breaks it down if only one job is quoted."),
           }),
-          /** The price of each job. `lines` breaks it down if only one job is quoted. */
-          jobs: z.array(
-            z.object({
-              id: z.string(),
-              number: z.int(),
-              price: moneyOut,
-              purse: purse.exactOptional(),
-              effect: z.string().exactOptional(),
-              lines: z.array(priceLine).exactOptional(),
-            }),
-          ),
-        }),
-      ),
+        )
+        .describe("Printers that can print the most jobs come first, then the cheapest."),
     }),
   },
   "GET /api/v1/me/jobs/{job}/ways": {
@@ -242,8 +276,7 @@ export const myJobRoutes = defineRoutes("me", {
     query: z.strictObject({ printer: printerName }),
     answer: z.object({
       ways: z.array(wayView),
-      /** How long a document is kept after it was sent. */
-      keepHours: z.number(),
+      keepHours: z.number().describe("How long a document is kept after it was sent."),
     }),
   },
   "GET /api/v1/me/jobs/{job}/picture": {
@@ -271,25 +304,35 @@ export const myJobRoutes = defineRoutes("me", {
       copies: z.int().min(1).max(999).exactOptional(),
       color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
-      /** Pages per side, or a booklet folded in the middle. */
-      layout: layout.exactOptional(),
+      layout: layout.exactOptional().describe("Pages per side, or a booklet folded in the middle."),
       finishing: finishing.exactOptional(),
-      /** New values for some of the job's `options`; the rest are unchanged. */
-      options: optionValues.exactOptional(),
-      /** The paper size. `own` prints each page on paper of that page's size. */
-      paper: z.enum(["own", ...papers]).exactOptional(),
-      /** Page ranges such as `1-3, 5`; empty for all pages. */
-      pages: z.string().max(400).exactOptional(),
-      /** Keeps the colours despite a rule that prints in black, if the user is allowed to. */
-      asSent: z.boolean().exactOptional(),
-      /** The activity (a project or cost centre) to charge. It must be one of the user's own. */
-      activity: text.exactOptional(),
-      /** Who pays. An empty value removes the choice, so that the preset purse pays. */
-      purse: z.union([purse, z.literal("")]).exactOptional(),
-      /** Custom fields to set. An empty value clears a field; omitted fields are unchanged. */
-      fields: jobFieldValues.exactOptional(),
-      /** Confirms the question that a print rule asked. */
-      agreed: z.literal(true).exactOptional(),
+      options: optionValues
+        .exactOptional()
+        .describe("New values for some of the job's `options`; the rest are unchanged."),
+      paper: z
+        .enum(["own", ...papers])
+        .exactOptional()
+        .describe("The paper size. `own` prints each page on paper of that page's size."),
+      pages: z
+        .string()
+        .max(400)
+        .exactOptional()
+        .describe("Page ranges such as `1-3, 5`; empty for all pages."),
+      asSent: z
+        .boolean()
+        .exactOptional()
+        .describe("Keeps the colours despite a rule that prints in black, if the user is allowed to."),
+      activity: text
+        .exactOptional()
+        .describe("The activity (a project or cost centre) to charge. It must be one of the user's own."),
+      purse: z
+        .union([purse, z.literal("")])
+        .exactOptional()
+        .describe("Who pays. An empty value removes the choice, so that the preset purse pays."),
+      fields: jobFieldValues
+        .exactOptional()
+        .describe("Custom fields to set. An empty value clears a field; omitted fields are unchanged."),
+      agreed: z.literal(true).exactOptional().describe("Confirms the question that a print rule asked."),
       confidential: z.boolean().exactOptional(),
     }),
     answer: myJobView,
@@ -309,16 +352,21 @@ export const myJobRoutes = defineRoutes("me", {
       printer: printerName,
       shown: z.int().min(0),
       effect: shownEffect,
-      /** Who pays, instead of the preset purse. Only the job's owner may choose. */
-      purse: purse.exactOptional(),
-      /**
-       * The more expensive printer that the user first chose, if they accepted a suggestion to use this one.
-       */
-      instead: printerName.exactOptional(),
-      /**
-       * The code in the QR code now on the printer's screen. It is required from outside the site's network.
-       */
-      code: z.string().max(64).exactOptional(),
+      purse: purse
+        .exactOptional()
+        .describe("Who pays, instead of the preset purse. Only the job's owner may choose."),
+      instead: printerName
+        .exactOptional()
+        .describe(
+          "The more expensive printer that the user first chose, if they accepted a suggestion to use this one.",
+        ),
+      code: z
+        .string()
+        .max(64)
+        .exactOptional()
+        .describe(
+          "The code in the QR code now on the printer's screen. It is required from outside the site's network.",
+        ),
     }),
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
   },
@@ -345,8 +393,9 @@ export const myJobRoutes = defineRoutes("me", {
     params,
     query: z.strictObject({
       undo: undoSeconds.exactOptional(),
-      /** The job is somebody else's: it is not deleted, and waits without an owner. */
-      notMine: queryBoolean.exactOptional(),
+      notMine: queryBoolean
+        .exactOptional()
+        .describe("The job is somebody else's: it is not deleted, and waits without an owner."),
     }),
     answer: stoppedView,
   },

@@ -15,28 +15,35 @@ const reroutedJob = z.object({
   title: z.string(),
   userName: z.string(),
   createdAt: time,
-  /** The most that the job costs at the other printer. */
-  price: moneyOut.exactOptional(),
+  price: moneyOut.exactOptional().describe("The most that the job costs at the other printer."),
   colorEstimated,
-  /** Why the job is not sent. */
-  kept: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
+  kept: z
+    .object({ code: z.string(), sentence: z.string() })
+    .exactOptional()
+    .describe("Why the job is not sent."),
 });
 export type ReroutedJobView = z.output<typeof reroutedJob>;
 
 const plan = z.object({
-  /** The printer for which the jobs were judged. Absent if no other printer works. */
-  to: z.string().exactOptional(),
+  to: z
+    .string()
+    .exactOptional()
+    .describe("The printer for which the jobs were judged. Absent if no other printer works."),
   targets: z.array(z.string()),
-  /** The first of the `total` jobs that wait, beginning with those that can be sent. */
-  jobs: z.array(reroutedJob),
+  jobs: z
+    .array(reroutedJob)
+    .describe("The first of the `total` jobs that wait, beginning with those that can be sent."),
   total: z.int(),
 });
 export type ReroutingPlanView = z.output<typeof plan>;
 
 const result = z.object({
   jobs: z.array(reroutedJob),
-  /** The ids of the request whose jobs neither wait for this printer nor have reached the other one. */
-  gone: z.array(z.string()),
+  gone: z
+    .array(z.string())
+    .describe(
+      "The ids of the request whose jobs neither wait for this printer nor have reached the other one.",
+    ),
 });
 export type ReroutingResultView = z.output<typeof result>;
 

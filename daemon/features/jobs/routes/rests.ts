@@ -8,10 +8,18 @@ import { jobView } from "./jobs.ts";
 const params = z.object({ job: jobRef });
 
 const resumePoint = {
-  /** The first missing page of the document. The rest begins with the sheet that has it. */
-  page: z.int().min(1).max(maxDocumentPages).exactOptional(),
-  /** The copy in which that page is missing. */
-  copy: z.int().min(1).max(maxTicketCopies).exactOptional(),
+  page: z
+    .int()
+    .min(1)
+    .max(maxDocumentPages)
+    .exactOptional()
+    .describe("The first missing page of the document. The rest begins with the sheet that has it."),
+  copy: z
+    .int()
+    .min(1)
+    .max(maxTicketCopies)
+    .exactOptional()
+    .describe("The copy in which that page is missing."),
 };
 
 export const restRoutes = defineRoutes("jobs", {
@@ -26,8 +34,11 @@ export const restRoutes = defineRoutes("jobs", {
     params,
     body: z.strictObject({
       ...resumePoint,
-      /** The printer for which the rest is priced. If its queue does not print there, it moves to one that does. */
-      printer: printerName.exactOptional(),
+      printer: printerName
+        .exactOptional()
+        .describe(
+          "The printer for which the rest is priced. If its queue does not print there, it moves to one that does.",
+        ),
     }),
     answer: jobView,
   },

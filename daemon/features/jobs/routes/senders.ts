@@ -11,8 +11,11 @@ const taughtNamesView = z
         named: z.string(),
         address: z.string(),
         at: time,
-        /** The name counts at any address, or its jobs have to be claimed on the page. `shared` no longer occurs. */
-        state: z.enum(["active", "with-page", "shared"]),
+        state: z
+          .enum(["active", "with-page", "shared"])
+          .describe(
+            "The name counts at any address, or its jobs have to be claimed on the page. `shared` no longer occurs.",
+          ),
       }),
     ),
   })

@@ -4,7 +4,7 @@ import { spans } from "#domain/calendar.ts";
 import { creditOrigins } from "#domain/money/credit-origin.ts";
 import { lastDay } from "#features/credit/routes.ts";
 import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "#features/printers/routes.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   columnChoice,
   listColumns,
@@ -24,11 +24,8 @@ export type ImportFieldName = z.output<typeof field>;
 export const creditAs = z
   .enum(creditOrigins)
   .exactOptional()
-  .meta(
-    note(
-      "What the list's credit is: paid now, given by the site, or a balance from another product. Absent: a correction",
-      "ce qu'est le crédit de la liste : encaissé, offert, ou repris d'un autre produit. Absent : une correction",
-    ),
+  .describe(
+    "What the list's credit is: paid now, given by the site, or a balance from another product. Absent: a correction.",
   );
 
 export const importPreview = z
@@ -37,21 +34,20 @@ export const importPreview = z
     added: z.int(),
     changed: z.int(),
     unchanged: z.int(),
-    /** The first thousand refused rows. */
-    refused: z.array(refusedRow),
+    refused: z.array(refusedRow).describe("The first thousand refused rows."),
     refusedInAll: z.int(),
     needsApproval,
-    /** The first thousand accounts that end at once, because their people have left or are switched off. */
-    ending: z.array(z.object({ login: z.string(), name: z.string() })).exactOptional(),
+    ending: z
+      .array(z.object({ login: z.string(), name: z.string() }))
+      .exactOptional()
+      .describe(
+        "The first thousand accounts that end at once, because their people have left or are switched off.",
+      ),
     endingInAll: z.int().exactOptional(),
-    /** The first rows, with a cell for each column. PINs are masked. */
     sample: z
       .array(z.object({ row: z.int(), cells: z.array(z.string()), login: z.string().exactOptional() }))
-      .exactOptional(),
-    /**
-     * The first thousand classes or departments, each with its first few people. The entry with an empty name
-     * holds the people who have no department.
-     */
+      .exactOptional()
+      .describe("The first rows, with a cell for each column. PINs are masked."),
     departments: z
       .array(
         z.object({
@@ -60,7 +56,10 @@ export const importPreview = z
           first: z.array(z.object({ name: z.string(), login: z.string() })),
         }),
       )
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "The first thousand classes or departments, each with its first few people. The entry with an empty name holds the people who have no department.",
+      ),
     ...unusedFields,
     ...creditAnswer,
     ...readingAnswer,
@@ -75,26 +74,15 @@ export const importQuery = z.strictObject({
   from: z
     .enum(creditProducts)
     .default("list")
-    .meta(
-      note(
-        "The product that the credit comes from; each user is credited once per product. With `list`, payments and gifts are booked once per list",
-        "produit d'origine du crédit ; chaque personne est créditée une fois par produit. Avec `list`, paiements et cadeaux sont enregistrés une fois par liste",
-      ),
+    .describe(
+      "The product that the credit comes from; each user is credited once per product. With `list`, payments and gifts are booked once per list.",
     ),
   creditAs,
   creditUntil: lastDay,
-  name: listName.meta(
-    note(
-      "The name of a list of payments or gifts. Sent again under this name, it books only the difference, and takes back what is gone",
-      "nom d'une liste de paiements ou de cadeaux. Renvoyée sous ce nom, seule la différence est enregistrée, et ce qui a disparu est repris",
-    ),
+  name: listName.describe(
+    "The name of a list of payments or gifts. Sent again under this name, it books only the difference, and takes back what is gone.",
   ),
-  again: listName.meta(
-    note(
-      "Books a list that equals an earlier one, once for this name, such as `2027-03`",
-      "enregistre une liste identique à une précédente, une fois pour ce nom, comme `2027-03`",
-    ),
-  ),
+  again: listName.describe("Books a list that equals an earlier one, once for this name, such as `2027-03`."),
   ...readingQuery,
 });
 
@@ -105,40 +93,20 @@ export type AccountFieldName = z.output<typeof accountField>;
 
 const accountsQuery = z.strictObject({
   columns: columnChoice(accountField.options),
-  kind: z
-    .enum(accountUnits)
-    .default("activity")
-    .meta(note("What each account becomes", "ce que devient chaque compte")),
+  kind: z.enum(accountUnits).default("activity").describe("What each account becomes."),
   span: z
     .enum(spans)
     .exactOptional()
-    .meta(
-      note(
-        "The period after which each budget is refilled to its imported balance",
-        "période au bout de laquelle chaque budget est ramené à son solde importé",
-      ),
-    ),
+    .describe("The period after which each budget is refilled to its imported balance."),
 });
 
 const accountCounts = {
   added: z.int(),
-  changed: z
-    .int()
-    .meta(
-      note(
-        "Existing departments or activities that get a budget",
-        "départements ou activités existants qui reçoivent un budget",
-      ),
-    ),
+  changed: z.int().describe("Existing departments or activities that get a budget."),
   unchanged: z.int(),
-  members: z
-    .int()
-    .meta(
-      note("Users who become members of an imported account", "personnes rattachées à un compte importé"),
-    ),
-  unlimited: z.int().meta(note("Accounts without a limit", "comptes sans limite")),
-  /** Refused rows, including rows that were only partly imported. */
-  refused: z.array(refusedRow),
+  members: z.int().describe("Users who become members of an imported account."),
+  unlimited: z.int().describe("Accounts without a limit."),
+  refused: z.array(refusedRow).describe("Refused rows, including rows that were only partly imported."),
   ...unusedFields,
   credit: creditSums,
 };
@@ -160,37 +128,30 @@ export type PriceFieldName = z.output<typeof priceField>;
 export const priceListPreview = z
   .object({
     columns: listColumns(priceField),
-    /** The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3. */
-    prices: z.array(
-      z.object({
-        name: z.string(),
-        mono: moneyOut,
-        color: moneyOut,
-        a3: z.int().exactOptional().meta(note("permille of the price of A4", "pour mille du prix de l'A4")),
-        sizes: sizesOut.exactOptional(),
-        tariff: buildTariffSchema(moneyOut.nullable()).exactOptional(),
-        largeFormat: largeFormatOut.exactOptional(),
-        sheet: moneyOut.exactOptional(),
-        vat: z
-          .int()
-          .exactOptional()
-          .meta(note("VAT in the prices, in permille", "TVA comprise dans les prix, en pour mille")),
-      }),
-    ),
+    prices: z
+      .array(
+        z.object({
+          name: z.string(),
+          mono: moneyOut,
+          color: moneyOut,
+          a3: z.int().exactOptional().describe("Permille of the price of A4."),
+          sizes: sizesOut.exactOptional(),
+          tariff: buildTariffSchema(moneyOut.nullable()).exactOptional(),
+          largeFormat: largeFormatOut.exactOptional(),
+          sheet: moneyOut.exactOptional(),
+          vat: z.int().exactOptional().describe("VAT in the prices, in permille."),
+        }),
+      )
+      .describe(
+        "The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3.",
+      ),
     refused: z.array(refusedRow),
     ...unusedFields,
   })
   .meta({ id: "PriceListPreview" });
 export type PriceListPreview = z.output<typeof priceListPreview>;
 
-export const listedLogins = z
-  .array(z.string())
-  .meta(
-    note(
-      "The people of the list, for `POST /api/v1/slips`",
-      "les personnes de la liste, pour `POST /api/v1/slips`",
-    ),
-  );
+export const listedLogins = z.array(z.string()).describe("The people of the list, for `POST /api/v1/slips`.");
 
 export const importRoutes = defineRoutes("people", {
   "POST /api/v1/imports/preview": {
@@ -202,11 +163,7 @@ export const importRoutes = defineRoutes("people", {
     permission: "people.change",
     ...usualSafeguards,
     query: importQuery.extend({
-      source: z
-        .string()
-        .max(64)
-        .exactOptional()
-        .meta(note("The source that the list is meant for", "la source à laquelle la liste est destinée")),
+      source: z.string().max(64).exactOptional().describe("The source that the list is meant for."),
     }),
     answer: importPreview,
     document,
@@ -230,14 +187,7 @@ export const importRoutes = defineRoutes("people", {
       refused: z.array(refusedRow),
       ...unusedFields,
       logins: listedLogins,
-      pins: z
-        .int()
-        .meta(
-          note(
-            "PINs that are set in the background, a fifth of a second each",
-            "codes PIN préparés en arrière-plan, un cinquième de seconde chacun",
-          ),
-        ),
+      pins: z.int().describe("PINs that are set in the background, a fifth of a second each."),
       ...creditAnswer,
       ...readingAnswer,
     }),
@@ -301,26 +251,12 @@ export const importRoutes = defineRoutes("people", {
           units: z
             .int()
             .exactOptional()
-            .meta(
-              note(
-                "Departments or activities, for an import of shared accounts",
-                "départements ou activités, pour un import de comptes partagés",
-              ),
-            ),
-          credit: moneyOut
-            .exactOptional()
-            .meta(note("The sum that the import set out to book", "somme que l'import devait enregistrer")),
-          partial: z
-            .boolean()
-            .meta(
-              note(
-                "The import was interrupted after a part of the list",
-                "interrompu : une partie de la liste est importée",
-              ),
-            ),
+            .describe("Departments or activities, for an import of shared accounts."),
+          credit: moneyOut.exactOptional().describe("The sum that the import set out to book."),
+          partial: z.boolean().describe("The import was interrupted after a part of the list."),
         }),
       ),
-      pins: z.int().meta(note("PINs that are not set yet", "codes PIN encore en préparation")),
+      pins: z.int().describe("PINs that are not set yet."),
     }),
   },
   "DELETE /api/v1/imports/{import}": {
@@ -337,12 +273,7 @@ export const importRoutes = defineRoutes("people", {
     query: z.strictObject({
       login: typedLogin
         .exactOptional()
-        .meta(
-          note(
-            "Undo the import for this user only; the rest can still be undone",
-            "annuler l'import pour cette personne seulement ; le reste peut encore être annulé",
-          ),
-        ),
+        .describe("Undo the import for this user only; the rest can still be undone."),
     }),
     answer: z.object({ undone: z.int(), kept: z.int() }),
   },

@@ -1,6 +1,6 @@
 // API routes that give a person who is added by hand what a list would have given them.
 import { z } from "zod";
-import { defineRoutes, note } from "#http/route.ts";
+import { defineRoutes } from "#http/route.ts";
 import { typedLogin } from "#http/schemas/shapes.ts";
 
 const typedName = z.string().trim().max(200).default("");
@@ -17,27 +17,11 @@ export const newcomerRoutes = defineRoutes("people", {
       first: typedName,
       last: typedName,
       department: typedName,
-      group: typedName.meta(
-        note("The group to join, as in an import", "le groupe à rejoindre, comme dans un import"),
-      ),
+      group: typedName.describe("The group to join, as in an import."),
     }),
     answer: z.object({
-      login: z
-        .string()
-        .meta(
-          note(
-            "Empty if no login can be derived from the name",
-            "vide si aucun identifiant ne peut être tiré du nom",
-          ),
-        ),
-      numbered: z
-        .boolean()
-        .meta(
-          note(
-            "A number was appended because the login is taken",
-            "un numéro a été ajouté car l'identifiant est pris",
-          ),
-        ),
+      login: z.string().describe("Empty if no login can be derived from the name."),
+      numbered: z.boolean().describe("A number was appended because the login is taken."),
       groups: z.array(z.string()),
       inheritedGroups: z.array(z.string()),
     }),

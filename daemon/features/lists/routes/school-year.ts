@@ -1,7 +1,7 @@
 // API routes that start a school year in one operation: new classes, leavers, credit and a page quota.
 import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import { groupName, moneyOut } from "#http/schemas/shapes.ts";
 import { importPreview, importQuery, listedLogins } from "./imports.ts";
@@ -12,54 +12,23 @@ const document = ["application/octet-stream"] as const;
 const positive = z.coerce.number().int().min(1);
 
 const query = importQuery.extend({
-  group: groupName.meta(
-    note(
-      "Only people of this group leave, and everybody in the list joins it",
-      "seules les personnes de ce groupe partent, et toute la liste y entre",
-    ),
-  ),
+  group: groupName.describe("Only people of this group leave, and everybody in the list joins it."),
   leave: positive
     .exactOptional()
-    .meta(
-      note(
-        "When the accounts of unlisted users expire, in ms since 1970; absent: nobody leaves",
-        "expiration des comptes absents de la liste, en ms depuis 1970 ; absent : personne ne part",
-      ),
-    ),
+    .describe("When the accounts of unlisted users expire, in ms since 1970; absent: nobody leaves."),
   amount: positive
     .max(1e8)
     .exactOptional()
-    .meta(
-      note(
-        "Credit for each person of the list, in ten-thousandths; with `until`",
-        "crédit de chaque personne de la liste, en dix-millièmes ; avec `until`",
-      ),
-    ),
-  until: z.iso
-    .date()
-    .exactOptional()
-    .meta(
-      note(
-        "Last day on which the credit of `amount` can be spent",
-        "dernier jour pour dépenser le crédit `amount`",
-      ),
-    ),
-  pages: positive
-    .max(1e6)
-    .exactOptional()
-    .meta(
-      note(
-        "Pages for each person of the group; with `span`",
-        "pages de chaque personne du groupe ; avec `span`",
-      ),
-    ),
+    .describe("Credit for each person of the list, in ten-thousandths; with `until`."),
+  until: z.iso.date().exactOptional().describe("Last day on which the credit of `amount` can be spent."),
+  pages: positive.max(1e6).exactOptional().describe("Pages for each person of the group; with `span`."),
   span: z.enum(spans).default("year"),
 });
 export type SchoolYearQuery = z.output<typeof query>;
 
 const sums = z.object({ people: z.int(), credit: moneyOut });
 const counts = {
-  granted: z.int().meta(note("People who are given credit", "personnes qui reçoivent un crédit")),
+  granted: z.int().describe("People who are given credit."),
   before: sums,
   after: sums,
 };
@@ -68,8 +37,9 @@ const preview = importPreview
   .extend({
     ...counts,
     leavers: z.int(),
-    /** The first hundred people who would leave. */
-    leaving: z.array(z.object({ login: z.string(), name: z.string() })),
+    leaving: z
+      .array(z.object({ login: z.string(), name: z.string() }))
+      .describe("The first hundred people who would leave."),
   })
   .meta({ id: "SchoolYearPreview" });
 export type SchoolYearPreview = z.output<typeof preview>;

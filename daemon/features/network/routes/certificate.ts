@@ -1,7 +1,7 @@
 // API routes for the box's TLS certificate (self-issued, uploaded or from ACME), and for trusting the box's
 // own authority.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { text, time } from "#http/schemas/shapes.ts";
 
 const source = z.enum(["own", "uploaded", "acme"]);
@@ -12,16 +12,13 @@ const certificateFacts = z.object({
   names: z.array(z.string()),
   from: time,
   until: time,
-  /** Set once `until` has passed by the clock of the box. */
-  expired: z.literal(true).exactOptional(),
-  /** SHA-256 as browsers show it. */
-  fingerprint: z.string(),
-  /**
-   * Where the certificate's chain of issuers ends. `self`: the certificate is self-signed. `public`: at a
-   * publicly trusted authority. `given`: at an authority that was uploaded with it. `open`: at an issuer
-   * whose certificate is missing.
-   */
-  end: z.enum(["self", "public", "given", "open"]),
+  expired: z.literal(true).exactOptional().describe("Set once `until` has passed by the clock of the box."),
+  fingerprint: z.string().describe("SHA-256 as browsers show it."),
+  end: z
+    .enum(["self", "public", "given", "open"])
+    .describe(
+      "Where the certificate's chain of issuers ends. `self`: the certificate is self-signed. `public`: at a publicly trusted authority. `given`: at an authority that was uploaded with it. `open`: at an issuer whose certificate is missing.",
+    ),
 });
 
 const acme = z.object({
@@ -29,57 +26,44 @@ const acme = z.object({
   email: z.string(),
   names: z.array(z.string()),
   keyId: z.string().exactOptional(),
-  /** True if a root certificate for the ACME server itself was configured. */
-  root: z.boolean(),
-  /** The step that the running request for a certificate from the ACME server has reached. */
-  step: z.enum(["directory", "account", "order", "proof", "certificate"]).exactOptional(),
-  /** Reason of the last failure, as a sentence. */
-  problem: z.string().exactOptional(),
+  root: z.boolean().describe("True if a root certificate for the ACME server itself was configured."),
+  step: z
+    .enum(["directory", "account", "order", "proof", "certificate"])
+    .exactOptional()
+    .describe("The step that the running request for a certificate from the ACME server has reached."),
+  problem: z.string().exactOptional().describe("Reason of the last failure, as a sentence."),
   failures: z.int(),
   nextAt: time.exactOptional(),
 });
 
-/** The name constraints of the box's authority. */
-const constraints = z.object({
-  /** The permitted DNS names, each with the names below it. */
-  domains: z.array(z.string()),
-  networks: z.array(z.string()),
-  /** The box's names that devices with an earlier certificate of the authority do not accept. */
-  addedNames: z.array(z.string()),
-  /** True if an earlier certificate of the authority permits every name. */
-  wasUnconstrained: z.boolean(),
-  /** When the current certificate of the authority replaced an earlier one. */
-  reissuedAt: time.exactOptional(),
-});
+const constraints = z
+  .object({
+    domains: z.array(z.string()).describe("The permitted DNS names, each with the names below it."),
+    networks: z.array(z.string()),
+    addedNames: z
+      .array(z.string())
+      .describe("The box's names that devices with an earlier certificate of the authority do not accept."),
+    wasUnconstrained: z
+      .boolean()
+      .describe("True if an earlier certificate of the authority permits every name."),
+    reissuedAt: time
+      .exactOptional()
+      .describe("When the current certificate of the authority replaced an earlier one."),
+  })
+  .describe("The name constraints of the box's authority.");
 
 const stoppedComputers = z
   .array(
     z.object({
       host: z.string(),
-      until: time.meta(note("When the remembered certificate ends", "La fin du certificat mémorisé")),
+      until: time.describe("When the remembered certificate ends."),
       addresses: z.array(z.string()),
-      hasOthers: z
-        .boolean()
-        .meta(
-          note("There may be computers that are not listed", "D'autres ordinateurs peuvent être concernés"),
-        ),
+      hasOthers: z.boolean().describe("There may be computers that are not listed."),
       sentence: z.string(),
-      command: z
-        .string()
-        .meta(
-          note(
-            "Makes a Linux computer forget the certificate",
-            "Fait oublier le certificat à un ordinateur Linux",
-          ),
-        ),
+      command: z.string().describe("Makes a Linux computer forget the certificate."),
     }),
   )
-  .meta(
-    note(
-      "The computers whose CUPS refuses the new certificate, by host",
-      "Les ordinateurs dont CUPS refuse le nouveau certificat, par nom d'hôte",
-    ),
-  );
+  .describe("The computers whose CUPS refuses the new certificate, by host.");
 
 export const plainTraffic = ["pages", "programs", "ipp", "lpd", "printers", "ftp", "smtp", "syslog"] as const;
 export type PlainTraffic = (typeof plainTraffic)[number];
@@ -87,38 +71,37 @@ export type PlainTraffic = (typeof plainTraffic)[number];
 export const certificateView = z
   .object({
     source,
-    /** The certificate in use; absent if no listener of this box uses TLS. */
-    inForce: certificateFacts.exactOptional(),
+    inForce: certificateFacts
+      .exactOptional()
+      .describe("The certificate in use; absent if no listener of this box uses TLS."),
     authority: certificateFacts.exactOptional(),
     constraints: constraints.exactOptional(),
     acme: acme.exactOptional(),
-    /** Host names that the operator configured for all boxes. */
-    names: z.array(z.string()),
-    /** The box's name quoin-XXXX.local, if it is announced on the local network. */
-    local: z.string().exactOptional(),
-    /** Where the pages have a certificate that browsers trust. Without it, they cannot be made TLS only. */
-    encryptedOrigin: z.string().exactOptional(),
-    /** What this box's settings let travel unencrypted. */
-    unencrypted: z.array(z.enum(plainTraffic)),
-    stoppedComputers,
-    apart: z
-      .literal(true)
+    names: z.array(z.string()).describe("Host names that the operator configured for all boxes."),
+    local: z
+      .string()
       .exactOptional()
-      .meta(
-        note(
-          "This box does not share the other boxes' certificate",
-          "Ce boîtier ne partage pas le certificat des autres",
-        ),
+      .describe("The box's name quoin-XXXX.local, if it is announced on the local network."),
+    encryptedOrigin: z
+      .string()
+      .exactOptional()
+      .describe(
+        "Where the pages have a certificate that browsers trust. Without it, they cannot be made TLS only.",
       ),
+    unencrypted: z.array(z.enum(plainTraffic)).describe("What this box's settings let travel unencrypted."),
+    stoppedComputers,
+    apart: z.literal(true).exactOptional().describe("This box does not share the other boxes' certificate."),
   })
   .meta({ id: "Certificate" });
 export type CertificateView = z.output<typeof certificateView>;
 
-/**
- * One uploaded certificate or key file, in base64. The size limit is ample: a certificate is about 2 KB, and
- * a chain with its key seldom reaches 10 KB. A whole request is limited to 64 KB.
- */
-const file = z.base64().min(1).max(60_000);
+const file = z
+  .base64()
+  .min(1)
+  .max(60_000)
+  .describe(
+    "One uploaded certificate or key file, in base64. The size limit is ample: a certificate is about 2 KB, and a chain with its key seldom reaches 10 KB. A whole request is limited to 64 KB.",
+  );
 const upload = z.strictObject({
   files: z.array(file).min(1).max(8),
   passphrase: z.string().max(256).default(""),
@@ -131,12 +114,7 @@ const change = z
     upload.extend({ source: z.literal("uploaded") }),
     z.strictObject({ source: z.literal("acme"), names: orderedNames }),
   ])
-  .meta(
-    note(
-      "A change of the certificate, which is not made",
-      "Un changement de certificat, qui n'est pas appliqué",
-    ),
-  );
+  .describe("A change of the certificate, which is not made.");
 export type CertificateChangeBody = z.input<typeof change>;
 
 export const certificateRoutes = defineRoutes("certificate", {
@@ -157,8 +135,9 @@ export const certificateRoutes = defineRoutes("certificate", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    /** `hosts` are separated by spaces, commas or line breaks. */
-    body: z.strictObject({ hosts: z.string().max(12_000).default(""), change: change.exactOptional() }),
+    body: z
+      .strictObject({ hosts: z.string().max(12_000).default(""), change: change.exactOptional() })
+      .describe("`hosts` are separated by spaces, commas or line breaks."),
     answer: z.object({
       outside: z.array(z.object({ host: z.string(), sentence: z.string() })),
       stoppedComputers: stoppedComputers.exactOptional(),
@@ -228,8 +207,10 @@ export const certificateRoutes = defineRoutes("certificate", {
     answer: z.object({
       box: z.string(),
       source,
-      /** HTTPS address of the web pages; absent if the box has none. */
-      https: z.string().exactOptional(),
+      https: z
+        .string()
+        .exactOptional()
+        .describe("HTTPS address of the web pages; absent if the box has none."),
       authority: certificateFacts.pick({ subject: true, fingerprint: true, until: true }).exactOptional(),
     }),
   },

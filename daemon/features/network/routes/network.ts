@@ -1,26 +1,22 @@
 // API routes that show the site's network, change it on an appliance, and report whether the clock
 // is trusted.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 
-/**
- * Whether the box's clock is trusted enough to close an accounting period. If it is, `by` says where the time
- * came from. If it is not, `why` gives the reason.
- */
 export const clockView = z
   .object({
     trusted: z.boolean(),
     by: z.enum(["network", "chip", "person"]).exactOptional(),
     why: z.enum(["unset", "stepped", "back"]).exactOptional(),
   })
+  .describe(
+    "Whether the box's clock is trusted enough to close an accounting period. If it is, `by` says where the time came from. If it is not, `why` gives the reason.",
+  )
   .meta({ id: "Clock" });
 export type ClockView = z.output<typeof clockView>;
 
-const searchDomainsNote = note(
-  "Domains in which a short name is looked up",
-  "Domaines dans lesquels un nom court est cherché",
-);
+const searchDomainsNote = "Domains in which a short name is looked up.";
 
 const networkView = z
   .object({
@@ -28,14 +24,10 @@ const networkView = z
     interfaces: z.array(z.object({ name: z.string(), mac: z.string(), addresses: z.array(z.string()) })),
     gateway: z.string().exactOptional(),
     nameServers: z.array(z.string()),
-    searchDomains: z.array(z.string()).meta(searchDomainsNote),
+    searchDomains: z.array(z.string()).describe(searchDomainsNote),
     timeServers: z.array(z.string()),
     proxy: z.string().exactOptional(),
-    proxyUser: z
-      .string()
-      .exactOptional()
-      .meta(note("The box's account at the proxy", "Le compte du boîtier sur le proxy")),
-    /** The certificate authorities configured in the setting `network.authority`. */
+    proxyUser: z.string().exactOptional().describe("The box's account at the proxy."),
     authorities: z
       .array(
         z.object({
@@ -44,21 +36,16 @@ const networkView = z
           isServerOnly: z
             .boolean()
             .exactOptional()
-            .meta(
-              note(
-                "The certificate is one server's, not an authority's",
-                "Le certificat est celui d'un serveur, pas d'une autorité",
-              ),
-            ),
+            .describe("The certificate is one server's, not an authority's."),
         }),
       )
-      .exactOptional(),
+      .exactOptional()
+      .describe("The certificate authorities configured in the setting `network.authority`."),
     syslog: z.string().exactOptional(),
-    /** Name by which people reach the boxes. */
-    publicName: z.string().exactOptional(),
-    /** True if the box manages the network settings; false if the operating system does. */
-    mayChange: z.boolean(),
-    /** An appliance's saved network settings, in the shape that the PUT route takes. */
+    publicName: z.string().exactOptional().describe("Name by which people reach the boxes."),
+    mayChange: z
+      .boolean()
+      .describe("True if the box manages the network settings; false if the operating system does."),
     plan: z
       .object({
         fixed: z
@@ -66,12 +53,17 @@ const networkView = z
           .exactOptional(),
         vlan: z.int().exactOptional(),
         nameServers: z.array(z.string()),
-        searchDomains: z.array(z.string()).meta(searchDomainsNote).exactOptional(),
+        searchDomains: z.array(z.string()).describe(searchDomainsNote).exactOptional(),
         timeServers: z.array(z.string()),
       })
-      .exactOptional(),
-    /** Token that confirms a new address. It is present while the box would still revert to the old one. */
-    unconfirmed: z.string().exactOptional(),
+      .exactOptional()
+      .describe("An appliance's saved network settings, in the shape that the PUT route takes."),
+    unconfirmed: z
+      .string()
+      .exactOptional()
+      .describe(
+        "Token that confirms a new address. It is present while the box would still revert to the old one.",
+      ),
     now: time,
     zone: z.string(),
     clock: clockView,
@@ -109,10 +101,9 @@ export const networkRoutes = defineRoutes("network", {
           vlan: z.int().exactOptional(),
         })
         .exactOptional(),
-      /** VLAN id, with a fixed address or with DHCP. */
-      vlan: z.int().exactOptional(),
+      vlan: z.int().exactOptional().describe("VLAN id, with a fixed address or with DHCP."),
       nameServers: z.array(host).max(16),
-      searchDomains: z.array(host).max(16).meta(searchDomainsNote).exactOptional(),
+      searchDomains: z.array(host).max(16).describe(searchDomainsNote).exactOptional(),
       timeServers: z.array(host).max(16),
     }),
     answer: z.object({

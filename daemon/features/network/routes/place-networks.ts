@@ -1,21 +1,14 @@
 // The route that lists the place's networks. They are changed with the establishment, but are not public.
 import { z } from "zod";
 import { maxNamedNetworks, maxNetworkRanges, networkAccesses } from "#domain/access/place-networks.ts";
-import { defineRoutes, note } from "#http/route.ts";
+import { defineRoutes } from "#http/route.ts";
 import { version } from "#http/schemas/shapes.ts";
 
-const access = z
-  .enum(networkAccesses)
-  .meta(note("each includes those before it", "chacun comprend les précédents"));
+const access = z.enum(networkAccesses).describe("Each includes those before it.");
 
 const logins = z
   .boolean()
-  .meta(
-    note(
-      "whether a user name without a domain is believed from there; left out, it stays as it is",
-      "si un nom de session sans domaine y est cru ; omis, il reste tel quel",
-    ),
-  );
+  .describe("Whether a user name without a domain is believed from there; left out, it stays as it is.");
 
 export const placeNetworks = z.strictObject({
   named: z
@@ -44,12 +37,13 @@ const networksView = z.object({
   ),
   elsewhere: access,
   loginsElsewhere: logins,
-  /** The caller's address, which is empty over the Unix socket, and the name of its network. */
-  here: z.object({ address: z.string(), name: z.string().exactOptional() }),
-  /** The origin of the links that this box hands out, with or without a public address. */
-  links: z.string(),
-  /** The establishment's version. */
-  version,
+  here: z
+    .object({ address: z.string(), name: z.string().exactOptional() })
+    .describe("The caller's address, which is empty over the Unix socket, and the name of its network."),
+  links: z
+    .string()
+    .describe("The origin of the links that this box hands out, with or without a public address."),
+  version: version.describe("The establishment's version."),
 });
 export type NetworksView = z.output<typeof networksView>;
 

@@ -11,13 +11,22 @@ const oauthSetup = z.strictObject({
   provider,
   tenant: microsoftId.exactOptional(),
   clientId: microsoftId.exactOptional(),
-  /** The secret's value, a key with its certificate (PEM), or Google's key file. Absent: the saved one. */
-  secret: z.string().trim().min(1).max(20_000).exactOptional(),
+  secret: z
+    .string()
+    .trim()
+    .min(1)
+    .max(20_000)
+    .exactOptional()
+    .describe(
+      "The secret's value, a key with its certificate (PEM), or Google's key file. Absent: the saved one.",
+    ),
   secretEndsOn: z.iso.date().exactOptional(),
-  /** The mailbox from which mail is sent; absent: none is sent by OAuth. */
-  sender: address.exactOptional(),
-  /** The mailbox from which documents are fetched; absent: none is read by OAuth. */
-  mailbox: address.exactOptional(),
+  sender: address
+    .exactOptional()
+    .describe("The mailbox from which mail is sent; absent: none is sent by OAuth."),
+  mailbox: address
+    .exactOptional()
+    .describe("The mailbox from which documents are fetched; absent: none is read by OAuth."),
 });
 export type OAuthSetup = z.output<typeof oauthSetup>;
 
@@ -27,8 +36,7 @@ export const oauthSetupView = z
     tenant: z.string(),
     clientId: z.string(),
     hasSecret: z.boolean(),
-    /** Whether `mailToPrint.trustedService` names this provider. */
-    trustsSenders: z.boolean(),
+    trustsSenders: z.boolean().describe("Whether `mailToPrint.trustedService` names this provider."),
     secretEndsOn: z.string().exactOptional(),
     sender: z.string().exactOptional(),
     mailbox: z.string().exactOptional(),
@@ -75,8 +83,9 @@ export const mailOAuthRoutes = defineRoutes("settings", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    /** Without `to`, the test mail goes to the sender. */
-    body: oauthSetup.extend({ to: address.exactOptional() }),
+    body: oauthSetup
+      .extend({ to: address.exactOptional() })
+      .describe("Without `to`, the test mail goes to the sender."),
     answer: oauthTrialView,
   },
   "POST /api/v1/mail/mailbox/trial": {

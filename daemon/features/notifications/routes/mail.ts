@@ -1,6 +1,6 @@
 // API routes for outgoing mail: testing the settings, and listing queued and failed mails.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 import { oauthSetupView } from "./mail-oauth.ts";
 
@@ -11,21 +11,23 @@ const mailView = z
     subject: z.string(),
     at: time,
     tries: z.int(),
-    /** When delivery is next tried; absent if the box has given up. */
-    nextAt: time.exactOptional(),
-    /** Reason of the last failure, in the reader's language. */
-    sentence: z.string().exactOptional(),
+    nextAt: time.exactOptional().describe("When delivery is next tried; absent if the box has given up."),
+    sentence: z.string().exactOptional().describe("Reason of the last failure, in the reader's language."),
   })
   .meta({ id: "Mail" });
 
-/** Which of the configured mail servers, counting from 1. */
-const serverNumber = z.union([z.literal(1), z.literal(2), z.literal(3)]);
+const serverNumber = z
+  .union([z.literal(1), z.literal(2), z.literal(3)])
+  .describe("Which of the configured mail servers, counting from 1.");
 
 const accountState = {
-  /** How the last use went; absent if there was none since the box started or the settings changed. */
-  works: z.boolean().exactOptional(),
-  /** Why the last use failed. */
-  sentence: z.string().exactOptional(),
+  works: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "How the last use went; absent if there was none since the box started or the settings changed.",
+    ),
+  sentence: z.string().exactOptional().describe("Why the last use failed."),
 };
 
 const mailServerView = z
@@ -42,26 +44,10 @@ const mailboxView = z
 
 const mailQueueView = z
   .object({
-    waiting: z.int().meta(note("Mails that wait on this box.", "E-mails en attente sur ce boîtier.")),
-    doneAt: time
-      .exactOptional()
-      .meta(
-        note(
-          "About when they will have left; absent if unknown.",
-          "Fin estimée des envois ; absente si elle est inconnue.",
-        ),
-      ),
-    pausedUntil: time
-      .exactOptional()
-      .meta(
-        note(
-          "The next try, while no server takes mail.",
-          "Prochain essai, tant qu'aucun serveur n'accepte d'e-mail.",
-        ),
-      ),
-    sentence: z
-      .string()
-      .meta(note("The same in the reader's language.", "La même chose dans la langue du lecteur.")),
+    waiting: z.int().describe("Mails that wait on this box."),
+    doneAt: time.exactOptional().describe("About when they will have left; absent if unknown."),
+    pausedUntil: time.exactOptional().describe("The next try, while no server takes mail."),
+    sentence: z.string().describe("The same in the reader's language."),
   })
   .meta({ id: "MailQueue" });
 
@@ -70,8 +56,7 @@ const mailStateView = z.object({
   servers: z.array(mailServerView),
   queue: mailQueueView,
   mails: z.array(mailView),
-  /** The mailbox from which documents are fetched. */
-  mailbox: mailboxView.exactOptional(),
+  mailbox: mailboxView.exactOptional().describe("The mailbox from which documents are fetched."),
   oauth: oauthSetupView.exactOptional(),
 });
 export type MailStateView = z.output<typeof mailStateView>;
@@ -94,8 +79,11 @@ export const mailRoutes = defineRoutes("settings", {
     who: "operator",
     permission: "settings.change",
     ...usualSafeguards,
-    /** Without `server`, the test mail falls back from one server to the next like any other mail. */
-    body: z.strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() }),
+    body: z
+      .strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() })
+      .describe(
+        "Without `server`, the test mail falls back from one server to the next like any other mail.",
+      ),
     answer: done,
   },
   "POST /api/v1/mail/retry": {

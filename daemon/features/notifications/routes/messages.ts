@@ -6,13 +6,16 @@ import { done, time } from "#http/schemas/shapes.ts";
 
 const event = z.enum(noticeEvents);
 const notice = z.enum(["none", "info", "confirm"]);
-/**
- * The user's notification preference for each kind of event. `mail` is true if the user is also notified by
- * mail.
- */
-const events = z.array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }));
-/** `mailTo` is the address that mails would go to; absent if the user has none or the box sends no mail. */
-const notices = z.object({ events, mailTo: z.string().exactOptional() });
+const events = z
+  .array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }))
+  .describe(
+    "The user's notification preference for each kind of event. `mail` is true if the user is also notified by mail.",
+  );
+const notices = z
+  .object({ events, mailTo: z.string().exactOptional() })
+  .describe(
+    "`mailTo` is the address that mails would go to; absent if the user has none or the box sends no mail.",
+  );
 
 export const myMessageRoutes = defineRoutes("me", {
   "GET /api/v1/me/messages": {

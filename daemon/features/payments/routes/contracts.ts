@@ -20,19 +20,22 @@ const contractView = z
     site: z.string().exactOptional(),
     mode: z.enum(paymentModes),
     fields: z.record(z.string(), z.string()),
-    /** Names of the secrets that are set. Their values are never returned. */
-    secrets: z.array(z.string()),
+    secrets: z
+      .array(z.string())
+      .describe("Names of the secrets that are set. Their values are never returned."),
     amounts: z.array(moneyOut),
     offered: z.boolean(),
-    /**
-     * The URL to which the payment provider should send notifications; it must be entered in the provider's
-     * settings. Absent if the boxes have no public host name. The boxes then poll the provider instead.
-     */
-    notification: z.string().exactOptional(),
-    /** The URL to which the payment provider sends the payer's browser back after the checkout. */
-    back: z.string().exactOptional(),
-    /** The provider's last error message. */
-    problem: z.string().exactOptional(),
+    notification: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The URL to which the payment provider should send notifications; it must be entered in the provider's settings. Absent if the boxes have no public host name. The boxes then poll the provider instead.",
+      ),
+    back: z
+      .string()
+      .exactOptional()
+      .describe("The URL to which the payment provider sends the payer's browser back after the checkout."),
+    problem: z.string().exactOptional().describe("The provider's last error message."),
     version,
   })
   .meta({ id: "PaymentContract" });
@@ -43,8 +46,9 @@ const providerView = z
     name: z.string(),
     title: z.string(),
     least: moneyOut,
-    /** True if the notification URL must be entered in the provider's dashboard. */
-    registersAddress: z.boolean(),
+    registersAddress: z
+      .boolean()
+      .describe("True if the notification URL must be entered in the provider's dashboard."),
     fields: z.array(
       z.object({
         name: z.string(),
@@ -60,8 +64,9 @@ export type PaymentProviderView = z.output<typeof providerView>;
 
 const trialView = z.object({
   known: z.string(),
-  /** Results of the test: failures first, then what was verified, then what could not be. */
-  checks: z.array(z.object({ name: z.string(), result: z.enum(trialResults), text: z.string() })),
+  checks: z
+    .array(z.object({ name: z.string(), result: z.enum(trialResults), text: z.string() }))
+    .describe("Results of the test: failures first, then what was verified, then what could not be."),
 });
 export type ContractTrialView = z.infer<typeof trialView>;
 
@@ -91,8 +96,11 @@ export const contractRoutes = defineRoutes("books", {
       provider: z.string().max(64).exactOptional(),
       title: z.string().trim().max(64).exactOptional(),
       site: z.string().trim().max(200).exactOptional(),
-      /** The fields of the provider's form, including secrets. An empty secret keeps its stored value. */
-      fields: fieldTexts.exactOptional(),
+      fields: fieldTexts
+        .exactOptional()
+        .describe(
+          "The fields of the provider's form, including secrets. An empty secret keeps its stored value.",
+        ),
       amounts: z.array(amount).max(maxAmounts).exactOptional(),
       offered: z.boolean().exactOptional(),
       version: version.exactOptional(),

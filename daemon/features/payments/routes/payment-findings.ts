@@ -10,22 +10,24 @@ const findingView = z
     kind: z.enum(paymentFindingKinds),
     at: time,
     contract: z.string(),
-    /** The payment id under which the money would be booked if an administrator credits it to a user. */
-    payment: z.string(),
-    /** The provider's id for the payment. */
-    reference: z.string().exactOptional(),
-    /** The payer, where they are known and still have an account. */
-    login: z.string().exactOptional(),
-    /** The name of the person with this login. */
-    userName: z.string().exactOptional(),
-    /** Amount that was paid, where it is known. */
-    amount: moneyOut.exactOptional(),
+    payment: z
+      .string()
+      .describe(
+        "The payment id under which the money would be booked if an administrator credits it to a user.",
+      ),
+    reference: z.string().exactOptional().describe("The provider's id for the payment."),
+    login: z.string().exactOptional().describe("The payer, where they are known and still have an account."),
+    userName: z.string().exactOptional().describe("The name of the person with this login."),
+    amount: moneyOut.exactOptional().describe("Amount that was paid, where it is known."),
     reversed: moneyOut.exactOptional(),
     doubt: z.string().exactOptional(),
-    /** The provider's message, or an amount in a foreign currency. */
-    detail: z.string().exactOptional(),
-    /** True if an administrator can resolve this payment problem by crediting a user. */
-    creditable: z.boolean(),
+    detail: z
+      .string()
+      .exactOptional()
+      .describe("The provider's message, or an amount in a foreign currency."),
+    creditable: z
+      .boolean()
+      .describe("True if an administrator can resolve this payment problem by crediting a user."),
   })
   .meta({ id: "PaymentFinding" });
 export type PaymentFindingView = z.output<typeof findingView>;
@@ -54,11 +56,11 @@ export const paymentFindingRoutes = defineRoutes("books", {
     params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),
     body: z.strictObject({
       login: login.exactOptional(),
-      /**
-       * Amount to credit. It is required if the payment problem being resolved (the finding) states no
-       * amount. If the finding states an amount, the credit must not exceed it.
-       */
-      amount: amount.exactOptional(),
+      amount: amount
+        .exactOptional()
+        .describe(
+          "Amount to credit. It is required if the payment problem being resolved (the finding) states no amount. If the finding states an amount, the credit must not exceed it.",
+        ),
       reason: text,
     }),
     answer: z.object({ balance: moneyOut.exactOptional() }),

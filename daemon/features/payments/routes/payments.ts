@@ -6,8 +6,7 @@ import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "#http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
 
-/** Our id of a payment, or the provider's. */
-const paymentName = z.string().trim().min(1).max(255);
+const paymentName = z.string().trim().min(1).max(255).describe("Our id of a payment, or the provider's.");
 /** No length check is needed, because the router limits the length of path segments. */
 const paymentParams = z.object({ payment: z.string() });
 
@@ -16,10 +15,8 @@ const payment = {
   at: time,
   amount: moneyOut,
   state: z.enum(paymentStates),
-  /** The provider's display name. */
-  provider: z.string(),
-  /** True for a test payment, which moves no money. */
-  trial: z.boolean(),
+  provider: z.string().describe("The provider's display name."),
+  trial: z.boolean().describe("True for a test payment, which moves no money."),
   reversed: moneyOut.exactOptional(),
 };
 
@@ -29,18 +26,18 @@ const paymentView = z
     contract: z.string(),
     login: z.string(),
     name: z.string(),
-    /** The provider's id for the payment. */
-    reference: z.string().exactOptional(),
+    reference: z.string().exactOptional().describe("The provider's id for the payment."),
     doubt: z.string().exactOptional(),
-    /** The amount that the provider reports, if it differs from `amount`. */
-    reported: moneyOut.exactOptional(),
+    reported: moneyOut
+      .exactOptional()
+      .describe("The amount that the provider reports, if it differs from `amount`."),
   })
   .meta({ id: "Payment" });
 export type PaymentView = z.output<typeof paymentView>;
 
-/** `page` is the provider's checkout page, while the payment can still be made there. */
 const myPaymentView = z
   .object({ ...payment, page: z.string().exactOptional(), receipt: z.string().exactOptional() })
+  .describe("`page` is the provider's checkout page, while the payment can still be made there.")
   .meta({ id: "MyPayment" });
 export type MyPaymentView = z.output<typeof myPaymentView>;
 
@@ -58,14 +55,15 @@ export type PaymentDifferenceView = z.output<typeof differenceView>;
 
 const comparison = z.object({
   lines: z.int(),
-  /** Sum of the statement's lines, less their refunds. */
-  total: moneyOut,
+  total: moneyOut.describe("Sum of the statement's lines, less their refunds."),
   differences: z.array(differenceView),
-  /** Rows of the statement file that could not be parsed. Their payments appear in `differences`. */
-  refused: z.array(refusedRow),
+  refused: z
+    .array(refusedRow)
+    .describe("Rows of the statement file that could not be parsed. Their payments appear in `differences`."),
   ...unusedFields,
-  /** Number of rows in the provider's statement file that contain none of our payment ids. */
-  others: z.int(),
+  others: z
+    .int()
+    .describe("Number of rows in the provider's statement file that contain none of our payment ids."),
   inCents: z.boolean(),
 });
 export type StatementComparison = z.output<typeof comparison>;
@@ -80,10 +78,10 @@ export const paymentRoutes = defineRoutes("books", {
     permission: "ledger.verify",
     query: z.strictObject({
       state: z.enum(paymentStates).exactOptional(),
-      /** Only the payment with this id: ours, or the provider's. */
-      search: paymentName.exactOptional(),
-      /** For paging: the `next` value returned with the previous page of results. */
-      after: paymentName.exactOptional(),
+      search: paymentName.exactOptional().describe("Only the payment with this id: ours, or the provider's."),
+      after: paymentName
+        .exactOptional()
+        .describe("For paging: the `next` value returned with the previous page of results."),
       limit: count(1_000).default(200),
     }),
     answer: z.object({ payments: z.array(paymentView), total: z.int(), next: z.string().exactOptional() }),
@@ -148,17 +146,22 @@ export const paymentRoutes = defineRoutes("books", {
           title: z.string(),
           least: moneyOut,
           amounts: z.array(moneyOut),
-          /** True for a contract in test mode, which moves no money and is shown only to administrators. */
-          trial: z.boolean(),
-          /** Set if what this visitor leaves of a payment goes back to their card when the visit ends. */
-          refunds: z.literal(true).exactOptional(),
+          trial: z
+            .boolean()
+            .describe(
+              "True for a contract in test mode, which moves no money and is shown only to administrators.",
+            ),
+          refunds: z
+            .literal(true)
+            .exactOptional()
+            .describe(
+              "Set if what this visitor leaves of a payment goes back to their card when the visit ends.",
+            ),
         }),
       ),
       payments: z.array(myPaymentView),
-      /** True if the site has coin machines. */
-      coins: z.boolean(),
-      /** True if the user may transfer credit to others. */
-      transfers: z.boolean(),
+      coins: z.boolean().describe("True if the site has coin machines."),
+      transfers: z.boolean().describe("True if the user may transfer credit to others."),
     }),
   },
   "POST /api/v1/me/payments": {

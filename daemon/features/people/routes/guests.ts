@@ -1,20 +1,19 @@
 // API route that creates a guest: a temporary account with a code to hand over.
 import { z } from "zod";
 import { newCreditOrigins } from "#domain/money/credit-origin.ts";
-import { defineRoutes, note } from "#http/route.ts";
+import { defineRoutes } from "#http/route.ts";
 import { amount, groupNames, text, time } from "#http/schemas/shapes.ts";
 import { userView } from "./users.ts";
 
 export const guestView = z
   .object({
     user: userView,
-    /**
-     * The guest's code, which serves as their password and replaces a card at printers. It is returned only
-     * once.
-     */
-    code: z.string(),
-    /** Address of the page where guests sign in. */
-    page: z.string(),
+    code: z
+      .string()
+      .describe(
+        "The guest's code, which serves as their password and replaces a card at printers. It is returned only once.",
+      ),
+    page: z.string().describe("Address of the page where guests sign in."),
   })
   .meta({ id: "Guest" });
 export type GuestView = z.output<typeof guestView>;
@@ -32,18 +31,12 @@ export const guestRoutes = defineRoutes("people", {
     repeat: "runs-again",
     body: z.strictObject({
       name: text.exactOptional(),
-      /** When the account expires, in ms since 1970. */
-      endsAt: time,
+      endsAt: time.describe("When the account expires, in ms since 1970."),
       credit: amount.exactOptional(),
       creditAs: z
         .enum(newCreditOrigins)
         .exactOptional()
-        .meta(
-          note(
-            "Whether the guest paid for the credit or is given it; absent: taken",
-            "si l'invité a payé ce crédit (taken) ou s'il lui est offert (offered) ; absent : taken",
-          ),
-        ),
+        .describe("Whether the guest paid for the credit or is given it; absent: taken."),
       department: text.exactOptional(),
       groups: groupNames.exactOptional(),
       site: text.exactOptional(),

@@ -27,45 +27,46 @@ export const meView = z
     department: z.string().exactOptional(),
     ...fieldViews(ownFields),
     limited: z.boolean(),
-    /** The credentials that keep a power of the user on hold, because somebody with fewer rights set them. */
-    untrusted: z.array(z.enum(credentialKinds)).exactOptional(),
+    untrusted: z
+      .array(z.enum(credentialKinds))
+      .exactOptional()
+      .describe(
+        "The credentials that keep a power of the user on hold, because somebody with fewer rights set them.",
+      ),
     release: z.enum(["default", "manual", "automatic"]),
-    /**
-     * The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title,
-     * and `moreTime` makes the user's terminal sessions last longer.
-     */
-    titlesHidden: z.boolean(),
+    titlesHidden: z
+      .boolean()
+      .describe(
+        "The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title, and `moreTime` makes the user's terminal sessions last longer.",
+      ),
     moreTime: z.boolean(),
     language: z.string().exactOptional(),
     cards: z.int(),
     code: z.boolean(),
     pin: z.boolean(),
-    /** Whether the site has ever made vouchers. */
-    vouchers: z.boolean(),
-    /** Size of the largest document that the user may send. */
-    documentBytes: z.int(),
-    /** Formats that this box can print, as media types. */
-    documentFormats: z.array(z.string()),
+    vouchers: z.boolean().describe("Whether the site has ever made vouchers."),
+    documentBytes: z.int().describe("Size of the largest document that the user may send."),
+    documentFormats: z.array(z.string()).describe("Formats that this box can print, as media types."),
     balance: moneyOut,
     reserved: moneyOut,
     spendable: moneyOut,
     ...creditParts,
-    /** The budget or the establishment, if one of them pays for the user instead of their credit. */
-    payer: purseStanding.exactOptional(),
-    /** Set if a page costs nothing, at any printer. */
-    isFree: z.literal(true).exactOptional(),
-    /** Why some jobs may be decided differently: opening hours, or print rules. */
-    caveats: z.array(z.enum(caveats)),
-    /**
-     * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota,
-     * and while `payer` can pay.
-     */
+    payer: purseStanding
+      .exactOptional()
+      .describe("The budget or the establishment, if one of them pays for the user instead of their credit."),
+    isFree: z.literal(true).exactOptional().describe("Set if a page costs nothing, at any printer."),
+    caveats: z
+      .array(z.enum(caveats))
+      .describe("Why some jobs may be decided differently: opening hours, or print rules."),
     offered: z
       .object({
         left: z.partialRecord(z.enum(["pages", "sheets", "color", "amount"]), z.int()),
         beyond: z.enum(["refuse", "credit"]),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota, and while `payer` can pay.",
+      ),
   })
   .meta({ id: "Me" });
 export type MeView = z.output<typeof meView>;
@@ -73,8 +74,7 @@ export type MeView = z.output<typeof meView>;
 export const myPrinterView = z
   .object({
     name: z.string(),
-    /** The printer's display title, if it has one. */
-    title: z.string().exactOptional(),
+    title: z.string().exactOptional().describe("The printer's display title, if it has one."),
     makeModel: z.string().exactOptional(),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
@@ -82,8 +82,7 @@ export const myPrinterView = z
     reasons: z.array(z.string()),
     mono: moneyOut.exactOptional(),
     colorPrice: moneyOut.exactOptional(),
-    /** Price per sheet of paper, added to the price per side. */
-    sheet: moneyOut.exactOptional(),
+    sheet: moneyOut.exactOptional().describe("Price per sheet of paper, added to the price per side."),
     queues: z.array(z.string()),
   })
   .meta({ id: "MyPrinter" });
@@ -121,8 +120,9 @@ export const myRoutes = defineRoutes("me", {
     approval: "never",
     repeat: "runs-again",
     admitsSlip: true,
-    /** `before` may be left out by a browser that has signed in with a slip or a link. */
-    body: z.strictObject({ before: z.string().min(1).max(256).exactOptional(), password: newPassword }),
+    body: z
+      .strictObject({ before: z.string().min(1).max(256).exactOptional(), password: newPassword })
+      .describe("`before` may be left out by a browser that has signed in with a slip or a link."),
     answer: done,
   },
   "POST /api/v1/me/code": {

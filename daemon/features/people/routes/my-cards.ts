@@ -14,11 +14,12 @@ export const myCardRoutes = defineRoutes("me", {
     answer: z.object({
       cards: z.array(cardView),
       terminals: z.array(z.string()),
-      /**
-       * A card enrolment in progress. `ends` is the last characters of the card just read, awaiting the
-       * user's confirmation.
-       */
-      reading: z.object({ terminal: z.string(), ends: z.string().exactOptional() }).exactOptional(),
+      reading: z
+        .object({ terminal: z.string(), ends: z.string().exactOptional() })
+        .exactOptional()
+        .describe(
+          "A card enrolment in progress. `ends` is the last characters of the card just read, awaiting the user's confirmation.",
+        ),
     }),
   },
   "POST /api/v1/me/cards": {
@@ -30,8 +31,9 @@ export const myCardRoutes = defineRoutes("me", {
     permission: "account",
     ...usualSafeguards,
     reauthentication: "always",
-    /** `replace` ends the other cards. */
-    body: z.strictObject({ number: cardNumber.exactOptional(), replace: z.boolean().exactOptional() }),
+    body: z
+      .strictObject({ number: cardNumber.exactOptional(), replace: z.boolean().exactOptional() })
+      .describe("`replace` ends the other cards."),
     answer: done,
   },
   "DELETE /api/v1/me/cards/{card}": {

@@ -23,8 +23,9 @@ export const registrationRoutes = defineRoutes("session", {
     permission: "none",
     ...usualSafeguards,
     body: z.strictObject({ login, name: text, email: z.email().max(254) }),
-    /** The client sends `token` back together with the code from the mail. */
-    answer: z.object({ token: z.string() }),
+    answer: z
+      .object({ token: z.string() })
+      .describe("The client sends `token` back together with the code from the mail."),
   },
   "POST /api/v1/registration/confirmation": {
     summary: {

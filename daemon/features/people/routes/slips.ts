@@ -1,7 +1,7 @@
 // Routes that give people a first password or a link, on slips of paper or by mail.
 import { z } from "zod";
 import { slipObstacles } from "#domain/people/slip.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { typedLogin } from "#http/schemas/shapes.ts";
 
 const maxNamedPeople = 20_000;
@@ -11,36 +11,13 @@ const logins = z.array(typedLogin).max(maxNamedPeople);
 
 const body = z.strictObject({
   logins: logins.min(1),
-  by: z
-    .enum(["paper", "mail"])
-    .default("paper")
-    .meta(note("Slips in a PDF, or a mail with a link", "des fiches en PDF, ou un e-mail avec un lien")),
-  reset: logins
-    .default([])
-    .meta(
-      note(
-        "The selected users whose password is replaced",
-        "les personnes choisies dont le mot de passe est remplacé",
-      ),
-    ),
-  again: z
-    .boolean()
-    .default(false)
-    .meta(
-      note(
-        "Replace slips and links that are still unused",
-        "remplacer les fiches et liens encore inutilisés",
-      ),
-    ),
+  by: z.enum(["paper", "mail"]).default("paper").describe("Slips in a PDF, or a mail with a link."),
+  reset: logins.default([]).describe("The selected users whose password is replaced."),
+  again: z.boolean().default(false).describe("Replace slips and links that are still unused."),
   codes: z
     .boolean()
     .default(true)
-    .meta(
-      note(
-        "Add a printer sign-in code to the slips of users who have none",
-        "ajouter un code pour les imprimantes aux fiches des personnes qui n'en ont pas",
-      ),
-    ),
+    .describe("Add a printer sign-in code to the slips of users who have none."),
 });
 export type SlipOrder = z.output<typeof body>;
 
@@ -55,30 +32,14 @@ const skipped = z
 export type SkippedSlip = z.output<typeof skipped>;
 
 const outcome = z.object({
-  given: z.int().meta(note("How many people get a slip or a link", "combien reçoivent une fiche ou un lien")),
+  given: z.int().describe("How many people get a slip or a link."),
   skipped: z.array(skipped),
 });
 export type SlipPreview = z.output<typeof outcome>;
 
 const result = outcome.extend({
-  title: z
-    .string()
-    .exactOptional()
-    .meta(
-      note(
-        "A name for the PDF that says whose slips it holds",
-        "un nom pour le PDF, qui dit à qui sont les fiches",
-      ),
-    ),
-  pdf: z
-    .string()
-    .exactOptional()
-    .meta(
-      note(
-        "The slips as PDF, in Base64. The box keeps no copy",
-        "les fiches en PDF, en Base64. Le boîtier n'en garde pas de copie",
-      ),
-    ),
+  title: z.string().exactOptional().describe("A name for the PDF that says whose slips it holds."),
+  pdf: z.string().exactOptional().describe("The slips as PDF, in Base64. The box keeps no copy."),
 });
 export type SlipResult = z.output<typeof result>;
 

@@ -2,65 +2,76 @@
 import { z } from "zod";
 import { audiences, maxParents } from "#domain/people/group-nesting.ts";
 import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { done, groupName, sharedMark, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 export const unitView = z
   .object({
     kind: z.enum(unitKinds),
-    /** The name by which users and prices refer to this site, group, department or activity. */
-    name: z.string(),
-    /** Display title, if it differs from the name. */
-    title: z.string().exactOptional(),
+    name: z
+      .string()
+      .describe("The name by which users and prices refer to this site, group, department or activity."),
+    title: z.string().exactOptional().describe("Display title, if it differs from the name."),
     comment: z.string().exactOptional(),
     manager: z.object({ login: z.string(), name: z.string() }).exactOptional(),
-    /**
-     * The user directory or imported list from which this site, group, department or activity is
-     * synchronised.
-     */
-    source: z.string().exactOptional(),
-    /** The time zone. Only a site has one, not a group, department or activity. */
-    zone: z.string().exactOptional(),
-    /** The Quoin boxes installed at this site. Groups, departments and activities have none. */
-    boxes: z.array(z.string()).exactOptional(),
-    /** The groups that this group is in. */
-    parents: z.array(z.string()).exactOptional(),
-    /** The department whose people are all members of this group. */
-    department: z.string().exactOptional(),
+    source: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The user directory or imported list from which this site, group, department or activity is synchronised.",
+      ),
+    zone: z
+      .string()
+      .exactOptional()
+      .describe("The time zone. Only a site has one, not a group, department or activity."),
+    boxes: z
+      .array(z.string())
+      .exactOptional()
+      .describe("The Quoin boxes installed at this site. Groups, departments and activities have none."),
+    parents: z.array(z.string()).exactOptional().describe("The groups that this group is in."),
+    department: z
+      .string()
+      .exactOptional()
+      .describe("The department whose people are all members of this group."),
     audience: z.enum(audiences).exactOptional(),
     closed: z.boolean(),
-    /** For a group, this includes the people of its department and of the groups in it. */
-    members: z.int(),
-    /**
-     * 0 if this site, group, department or activity has no stored record of its own, and exists only because
-     * users refer to it by name.
-     */
-    version,
+    members: z
+      .int()
+      .describe("For a group, this includes the people of its department and of the groups in it."),
+    version: version.describe(
+      "0 if this site, group, department or activity has no stored record of its own, and exists only because users refer to it by name.",
+    ),
   })
   .meta({ id: "Unit" });
 export type UnitView = z.output<typeof unitView>;
 
 const unitDetails = unitView.extend({
   shared: sharedMark,
-  /**
-   * The price profiles in which this group's members pay a different price, each with the factor in permille.
-   */
-  prices: z.array(z.object({ price: z.string(), permille: z.int() })),
-  /** The groups that are directly in this group, or that hold this department. Absent if there are none. */
-  groups: z.array(z.string()).exactOptional(),
+  prices: z
+    .array(z.object({ price: z.string(), permille: z.int() }))
+    .describe(
+      "The price profiles in which this group's members pay a different price, each with the factor in permille.",
+    ),
+  groups: z
+    .array(z.string())
+    .exactOptional()
+    .describe(
+      "The groups that are directly in this group, or that hold this department. Absent if there are none.",
+    ),
 });
 export type UnitDetails = z.output<typeof unitDetails>;
 
-/** A short text field; the empty string clears it. */
-const clearableText = z.string().trim().max(200);
+const clearableText = z.string().trim().max(200).describe("A short text field; the empty string clears it.");
 
 const change = z.strictObject({
   title: clearableText.exactOptional(),
   comment: z.string().trim().max(1_000).exactOptional(),
   manager: z.union([z.literal(""), typedLogin]).exactOptional(),
-  /** A closed site, group, department or activity accepts no new members but keeps its history. */
-  closed: z.boolean().exactOptional(),
+  closed: z
+    .boolean()
+    .exactOptional()
+    .describe("A closed site, group, department or activity accepts no new members but keeps its history."),
   version: version.exactOptional(),
 });
 const siteChange = change.extend({
@@ -68,32 +79,34 @@ const siteChange = change.extend({
   boxes: z.array(z.string().min(1).max(64)).max(maxSiteBoxes).exactOptional(),
 });
 const groupChange = change.extend({
-  /** Replaces the groups that this group is in. */
-  parents: z.array(groupName).max(maxParents).exactOptional(),
-  /** Makes all people of a department members. The empty string ends that. */
-  department: clearableText.exactOptional(),
-  /** Whether its members are pupils, staff or neither. The settings of a group of pupils do not apply to staff. */
-  audience: z.enum(audiences).exactOptional(),
+  parents: z
+    .array(groupName)
+    .max(maxParents)
+    .exactOptional()
+    .describe("Replaces the groups that this group is in."),
+  department: clearableText
+    .exactOptional()
+    .describe("Makes all people of a department members. The empty string ends that."),
+  audience: z
+    .enum(audiences)
+    .exactOptional()
+    .describe(
+      "Whether its members are pupils, staff or neither. The settings of a group of pupils do not apply to staff.",
+    ),
 });
 export type UnitChange = z.output<typeof siteChange> & z.output<typeof groupChange>;
 
-/**
- * The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`,
- * because commas and equals signs are separators in lists of groups and in group prices.
- */
-const params = z.object({ name: text });
+const params = z
+  .object({ name: text })
+  .describe(
+    "The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`, because commas and equals signs are separators in lists of groups and in group prices.",
+  );
 const groupParams = z.object({ name: groupName });
 
 const list = {
   query: z.strictObject({
     ...listQuery(["name", "members"], "name"),
-    names: z
-      .string()
-      .max(10_000)
-      .exactOptional()
-      .meta(
-        note("only those with these names, one a line", "seulement ceux qui portent ces noms, un par ligne"),
-      ),
+    names: z.string().max(10_000).exactOptional().describe("Only those with these names, one a line."),
   }),
   answer: z.object({ units: z.array(unitView), ...pageView }),
 };

@@ -16,8 +16,12 @@ const userAct = z.discriminatedUnion("act", [
     act: z.enum(["join", "leave"]),
     kind: z.enum(unitKinds),
     unit: text,
-    /** For joining an activity: it counts only when the person chooses it, and they are asked at each print. */
-    asks: z.boolean().exactOptional(),
+    asks: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        "For joining an activity: it counts only when the person chooses it, and they are asked at each print.",
+      ),
   }),
   z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
   /** Sets whether people with several activities are asked which one pays. */
@@ -34,11 +38,13 @@ const body = z.strictObject({
 
 const person = z.object({ id: z.string(), name: z.string() });
 const actPreview = z.object({
-  /** The people for whom something would change, each with a sentence that says what. */
-  changed: z.array(person.extend({ sentence: z.string() })),
+  changed: z
+    .array(person.extend({ sentence: z.string() }))
+    .describe("The people for whom something would change, each with a sentence that says what."),
   unchanged: z.array(person),
-  /** The people for whom the action would be refused. */
-  failed: z.array(person.extend({ sentence: z.string() })),
+  failed: z
+    .array(person.extend({ sentence: z.string() }))
+    .describe("The people for whom the action would be refused."),
 });
 export type ActPreview = z.output<typeof actPreview>;
 

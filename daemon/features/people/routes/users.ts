@@ -31,13 +31,12 @@ const maxUnitsInScope = 50;
 const release = z.enum(["default", "manual", "automatic"]);
 const roles = z.array(z.enum(roleNames));
 const unitNames = z.array(text).max(maxUnitsInScope);
-/**
- * The sites and departments to which a user's roles are limited. If there are none, the roles apply
- * everywhere.
- */
-const scope = z.strictObject({ sites: unitNames.exactOptional(), departments: unitNames.exactOptional() });
+const scope = z
+  .strictObject({ sites: unitNames.exactOptional(), departments: unitNames.exactOptional() })
+  .describe(
+    "The sites and departments to which a user's roles are limited. If there are none, the roles apply everywhere.",
+  );
 
-/** A user in the API. It never contains a card number, code or hash, only whether one is set. */
 export const userView = z
   .object({
     id: z.string(),
@@ -47,47 +46,62 @@ export const userView = z
     ...fieldViews(personFieldNames),
     groups: z.array(z.string()),
     release,
-    /**
-     * The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title,
-     * and `moreTime` makes the user's terminal sessions last longer.
-     */
-    titlesHidden: z.boolean(),
+    titlesHidden: z
+      .boolean()
+      .describe(
+        "The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title, and `moreTime` makes the user's terminal sessions last longer.",
+      ),
     moreTime: z.boolean(),
     roles,
     scope: scope.exactOptional(),
-    /** For a single user: they have rights that the caller lacks, who therefore cannot change their account. */
-    hasMoreRights: z.literal(true).exactOptional(),
-    /** The user has several activities, but is not asked which one pays. `asksActivity` has them asked. */
-    activityUnasked: z.literal(true).exactOptional(),
-    /** Those of the user's activities that count only when they are chosen. */
-    optionalActivities: z.array(z.string()).exactOptional(),
-    /** Alternative logins of this user. */
-    logins: z.array(z.string()).exactOptional(),
+    hasMoreRights: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "For a single user: they have rights that the caller lacks, who therefore cannot change their account.",
+      ),
+    activityUnasked: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The user has several activities, but is not asked which one pays. `asksActivity` has them asked.",
+      ),
+    optionalActivities: z
+      .array(z.string())
+      .exactOptional()
+      .describe("Those of the user's activities that count only when they are chosen."),
+    logins: z.array(z.string()).exactOptional().describe("Alternative logins of this user."),
     guest: z.literal(true).exactOptional(),
-    /** When the account expires. */
-    endsAt: time.exactOptional(),
-    /** When the user left. Since then, none of their credentials work. */
-    leavingSince: time.exactOptional(),
-    /** The directories and lists that contain this user, and the fields that each supplies. */
+    endsAt: time.exactOptional().describe("When the account expires."),
+    leavingSince: time
+      .exactOptional()
+      .describe("When the user left. Since then, none of their credentials work."),
     sources: z
       .array(z.object({ name: z.string(), title: z.string(), fields: z.array(z.string()) }))
-      .exactOptional(),
-    /**
-     * The credentials that keep a role, the right "Admin", a delegation or a headship on hold, because somebody
-     * with fewer rights set them. Each counts again once it is set anew or confirmed.
-     */
-    untrusted: z.array(z.enum(credentialKinds)).exactOptional(),
-    /** The sign-in services at which the user is bound to one account. */
-    signInServices: z.array(z.string()).exactOptional(),
+      .exactOptional()
+      .describe("The directories and lists that contain this user, and the fields that each supplies."),
+    untrusted: z
+      .array(z.enum(credentialKinds))
+      .exactOptional()
+      .describe(
+        'The credentials that keep a role, the right "Admin", a delegation or a headship on hold, because somebody with fewer rights set them. Each counts again once it is set anew or confirmed.',
+      ),
+    signInServices: z
+      .array(z.string())
+      .exactOptional()
+      .describe("The sign-in services at which the user is bound to one account."),
     cards: z.int(),
     code: z.boolean(),
     pin: z.boolean(),
     password: z.boolean(),
-    /** Set while the password is that of an unused slip or link: when that ends, or has ended. */
-    slipEndsAt: time.exactOptional(),
+    slipEndsAt: time
+      .exactOptional()
+      .describe("Set while the password is that of an unused slip or link: when that ends, or has ended."),
     secondFactor: z.literal(true).exactOptional(),
-    /** The groups that the person is in through their department or through other groups. */
-    inheritedGroups: z.array(z.string()).exactOptional(),
+    inheritedGroups: z
+      .array(z.string())
+      .exactOptional()
+      .describe("The groups that the person is in through their department or through other groups."),
     closed: z.boolean(),
     refusal: z.string().exactOptional(),
     version,
@@ -95,30 +109,37 @@ export const userView = z
     reserved: moneyOut,
     spendable: moneyOut,
     ...creditParts,
-    /** How far the user's balance may go below zero. */
-    overdraft: moneyOut,
-    /**
-     * Whether the user can print now. The API includes it for a single user, and in a list if the client asks
-     * for `standing`. It is absent for closed users.
-     */
+    overdraft: moneyOut.describe("How far the user's balance may go below zero."),
     standing: z
       .object({
-        /** What keeps the user from printing one black page. */
-        obstacle: z.enum(obstacles).exactOptional(),
-        /** Set if only credit is missing, where people add it when they print. */
-        prepays: z.literal(true).exactOptional(),
+        obstacle: z
+          .enum(obstacles)
+          .exactOptional()
+          .describe("What keeps the user from printing one black page."),
+        prepays: z
+          .literal(true)
+          .exactOptional()
+          .describe("Set if only credit is missing, where people add it when they print."),
         isQuotaUsedUp: z.boolean(),
-        /** The page or sheet quota of which the user has the least left. */
-        pages: z.object({ left: z.int(), limit: z.int() }).exactOptional(),
+        pages: z
+          .object({ left: z.int(), limit: z.int() })
+          .exactOptional()
+          .describe("The page or sheet quota of which the user has the least left."),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "Whether the user can print now. The API includes it for a single user, and in a list if the client asks for `standing`. It is absent for closed users.",
+      ),
   })
+  .describe("A user in the API. It never contains a card number, code or hash, only whether one is set.")
   .meta({ id: "User" });
 export type UserView = z.output<typeof userView>;
 
 const { email, department, groups, ...otherFields } = fieldInputs(personFieldNames);
-/** When the account expires, in ms since 1970; 0 for never. */
-const endsAt = time.min(0).exactOptional();
+const endsAt = time
+  .min(0)
+  .exactOptional()
+  .describe("When the account expires, in ms since 1970; 0 for never.");
 
 const params = z.object({ login: typedLogin });
 
@@ -150,20 +171,22 @@ export const userRoutes = defineRoutes("people", {
     query: z.strictObject({
       ...listQuery(peopleColumns, "login"),
       closed: queryBoolean.default(false),
-      /** Only guests. */
-      guests: queryBoolean.default(false),
+      guests: queryBoolean.default(false).describe("Only guests."),
       withoutGuests: queryBoolean.default(false),
-      /** Only people who cannot print one black page at any printer, for lack of a right, quota or money. */
-      cannotPrint: queryBoolean.default(false),
-      /** Only people with a quota, of their own or shared, that is used up. */
-      quotaUsedUp: queryBoolean.default(false),
-      /** Only people who hold a role. */
-      withRole: queryBoolean.exactOptional(),
-      /** Only people with several activities who are not asked which one pays. */
-      activityUnasked: queryBoolean.exactOptional(),
-      /** Adds each person's `standing`. */
-      standing: queryBoolean.exactOptional(),
-      /** Only the members of one site, group, department or activity. At most one of these may be given. */
+      cannotPrint: queryBoolean
+        .default(false)
+        .describe(
+          "Only people who cannot print one black page at any printer, for lack of a right, quota or money.",
+        ),
+      quotaUsedUp: queryBoolean
+        .default(false)
+        .describe("Only people with a quota, of their own or shared, that is used up."),
+      withRole: queryBoolean.exactOptional().describe("Only people who hold a role."),
+      activityUnasked: queryBoolean
+        .exactOptional()
+        .describe("Only people with several activities who are not asked which one pays."),
+      standing: queryBoolean.exactOptional().describe("Adds each person's `standing`."),
+      // Only the members of one site, group, department or activity. At most one of these may be given.
       ...unitFilter,
     }),
     answer: z.object({ users: z.array(userView), ...pageView }),
@@ -186,8 +209,11 @@ export const userRoutes = defineRoutes("people", {
     ...usualSafeguards,
     params,
     body: z.strictObject({
-      /** A new login, unless a directory or a list supplies the person. The former one joins `logins`. */
-      login: login.exactOptional(),
+      login: login
+        .exactOptional()
+        .describe(
+          "A new login, unless a directory or a list supplies the person. The former one joins `logins`.",
+        ),
       name: text.exactOptional(),
       email,
       limited: z.boolean().exactOptional(),
@@ -196,15 +222,25 @@ export const userRoutes = defineRoutes("people", {
       release: release.exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
       moreTime: z.boolean().exactOptional(),
-      /** Replaces the user's alternative logins, at most ten. The aliases that sources give stay, and do not count. */
-      logins: z.array(login).max(100).exactOptional(),
+      logins: z
+        .array(login)
+        .max(100)
+        .exactOptional()
+        .describe(
+          "Replaces the user's alternative logins, at most ten. The aliases that sources give stay, and do not count.",
+        ),
       ...otherFields,
       endsAt,
-      /** Roles; an empty list takes every right away. */
-      roles: roles.max(roleNames.length).exactOptional(),
+      roles: roles
+        .max(roleNames.length)
+        .exactOptional()
+        .describe("Roles; an empty list takes every right away."),
       scope: scope.exactOptional(),
-      /** How far the balance may go below zero, for a user whose printing is limited by their credit. */
-      overdraft: amount.exactOptional(),
+      overdraft: amount
+        .exactOptional()
+        .describe(
+          "How far the balance may go below zero, for a user whose printing is limited by their credit.",
+        ),
       version: version.exactOptional(),
     }),
     answer: userView,
@@ -228,12 +264,13 @@ export const userRoutes = defineRoutes("people", {
     ...usualSafeguards,
     reauthentication: "always",
     params,
-    /** `endsAt` is when a loaned card expires, in ms since 1970. `replace` ends the other cards. */
-    body: z.strictObject({
-      number: cardNumber,
-      endsAt: time.min(0).exactOptional(),
-      replace: z.boolean().exactOptional(),
-    }),
+    body: z
+      .strictObject({
+        number: cardNumber,
+        endsAt: time.min(0).exactOptional(),
+        replace: z.boolean().exactOptional(),
+      })
+      .describe("`endsAt` is when a loaned card expires, in ms since 1970. `replace` ends the other cards."),
     answer: userView,
   },
   "GET /api/v1/users/{login}/cards": {

@@ -1,18 +1,13 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
 import { sessionView } from "#features/sign-in/routes.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { moneyOut, printerName, time } from "#http/schemas/shapes.ts";
 
 const priceRange = z
   .object({ least: moneyOut, most: moneyOut })
-  .meta(
-    note(
-      "The lowest and highest price among the printers",
-      "Le prix le plus bas et le plus haut parmi les imprimantes",
-    ),
-  );
+  .describe("The lowest and highest price among the printers.");
 
 const visitorPrice = z.object({
   size: z.enum(["a4", "a3"]),
@@ -23,44 +18,26 @@ export type VisitorPriceView = z.output<typeof visitorPrice>;
 
 export const visitBill = z
   .object({
-    documents: z.int().meta(note("How many documents are billed", "Le nombre de documents facturés")),
+    documents: z.int().describe("How many documents are billed."),
     pages: z.int(),
     total: moneyOut,
-    due: moneyOut.meta(note("What remains to be paid", "Ce qui reste à payer")),
-    leftOut: z
-      .int()
-      .meta(
-        note(
-          "How many documents are refused or not yet counted",
-          "Le nombre de documents refusés ou pas encore comptés",
-        ),
-      ),
-    printer: z
-      .string()
-      .exactOptional()
-      .meta(note("The printer whose prices apply", "L'imprimante dont les prix s'appliquent")),
-    printers: z
-      .array(z.string())
-      .meta(note("The printers with the same total", "Les imprimantes où le total est le même")),
+    due: moneyOut.describe("What remains to be paid."),
+    leftOut: z.int().describe("How many documents are refused or not yet counted."),
+    printer: z.string().exactOptional().describe("The printer whose prices apply."),
+    printers: z.array(z.string()).describe("The printers with the same total."),
   })
-  .meta(note("What a visitor has to pay", "Ce qu'un visiteur doit payer"));
+  .describe("What a visitor has to pay.");
 export type VisitBill = z.output<typeof visitBill>;
 
 const visitDocument = z.object({
   id: z.string(),
   price: moneyOut,
   colorPages: z.int(),
-  refused: z
-    .string()
-    .exactOptional()
-    .meta(note("Why it would not print even if paid", "Pourquoi il ne sortirait pas, même payé")),
-  inBlack: moneyOut.exactOptional().meta(note("Its price in black", "Son prix en noir")),
-  inColor: moneyOut.exactOptional().meta(note("Its price with its colours", "Son prix avec ses couleurs")),
-  sheetsOneSided: z.int().exactOptional().meta(note("Its sheets if one-sided", "Ses feuilles en recto")),
-  sheetsTwoSided: z
-    .int()
-    .exactOptional()
-    .meta(note("Its sheets if two-sided", "Ses feuilles en recto verso")),
+  refused: z.string().exactOptional().describe("Why it would not print even if paid."),
+  inBlack: moneyOut.exactOptional().describe("Its price in black."),
+  inColor: moneyOut.exactOptional().describe("Its price with its colours."),
+  sheetsOneSided: z.int().exactOptional().describe("Its sheets if one-sided."),
+  sheetsTwoSided: z.int().exactOptional().describe("Its sheets if two-sided."),
 });
 export type VisitDocumentView = z.output<typeof visitDocument>;
 
@@ -69,8 +46,8 @@ const visitView = z.object({
   code: z.string(),
   bill: visitBill,
   documents: z.array(visitDocument),
-  printed: z.int().meta(note("The pages that have come out", "Les pages déjà sorties")),
-  payAt: z.enum(["desk", "machine", "either"]).meta(note("Where to pay on the spot", "Où payer sur place")),
+  printed: z.int().describe("The pages that have come out."),
+  payAt: z.enum(["desk", "machine", "either"]).describe("Where to pay on the spot."),
 });
 export type VisitView = z.output<typeof visitView>;
 
@@ -79,11 +56,11 @@ const visitorView = z.object({
   login: z.string(),
   endsAt: time,
   ended: z.boolean(),
-  paidAt: time.exactOptional().meta(note("The time of the last payment", "L'heure du dernier paiement")),
-  waiting: z.int().meta(note("Documents not printed yet", "Les documents pas encore imprimés")),
+  paidAt: time.exactOptional().describe("The time of the last payment."),
+  waiting: z.int().describe("Documents not printed yet."),
   pages: z.int(),
   spent: moneyOut,
-  left: moneyOut.meta(note("Paid and not used", "Payé et non utilisé")),
+  left: moneyOut.describe("Paid and not used."),
 });
 export type VisitorView = z.output<typeof visitorView>;
 
@@ -99,12 +76,7 @@ export const visitRoutes = defineRoutes("session", {
     query: z.strictObject(listQuery(["endsAt", "left"], "-left")),
     answer: z.object({
       visitors: z.array(visitorView),
-      owed: moneyOut.meta(
-        note(
-          "What is left of the ended visits. A limited role counts those of its sites",
-          "Ce qui reste des visites finies. Un rôle limité compte celles de ses sites",
-        ),
-      ),
+      owed: moneyOut.describe("What is left of the ended visits. A limited role counts those of its sites."),
       ...pageView,
     }),
   },
@@ -117,23 +89,11 @@ export const visitRoutes = defineRoutes("session", {
     permission: "none",
     answer: z.object({
       open: z.boolean(),
-      mailAddress: z
-        .string()
-        .exactOptional()
-        .meta(
-          note(
-            "Where visitors may mail documents",
-            "L'adresse où les visiteurs peuvent envoyer des documents",
-          ),
-        ),
-      zone: z.string().meta(note("The time zone of the opening hours", "Le fuseau des horaires d'ouverture")),
+      mailAddress: z.string().exactOptional().describe("Where visitors may mail documents."),
+      zone: z.string().describe("The time zone of the opening hours."),
       documentFormats: z.array(z.string()),
-      keepHours: z
-        .int()
-        .meta(note("The hours for which documents are kept", "Les heures de garde des documents")),
-      prices: z
-        .array(visitorPrice)
-        .meta(note("What a one-sided page costs a visitor", "Le prix d'une page en recto pour un visiteur")),
+      keepHours: z.int().describe("The hours for which documents are kept."),
+      prices: z.array(visitorPrice).describe("What a one-sided page costs a visitor."),
     }),
   },
   "POST /api/v1/visits": {
@@ -155,10 +115,7 @@ export const visitRoutes = defineRoutes("session", {
     permission: "none",
     ...usualSafeguards,
     body: z.strictObject({
-      link: z
-        .string()
-        .max(200)
-        .meta(note("What follows `#visit=` in the link", "Ce qui suit `#visit=` dans le lien")),
+      link: z.string().max(200).describe("What follows `#visit=` in the link."),
     }),
     answer: sessionView,
   },

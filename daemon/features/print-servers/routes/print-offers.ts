@@ -1,19 +1,14 @@
 // API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
 import { maxTicketCopies } from "#domain/jobs/document.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { jobId, moneyOut, text } from "#http/schemas/shapes.ts";
 
 const job = z.object({ job: jobId });
 const state = z.object({
   state: z
     .enum(["waiting", "taken", "declined"])
-    .meta(
-      note(
-        "taken: it prints, or printed, at the other printer",
-        "taken : elle s'imprime, ou s'est imprimée, à l'autre imprimante",
-      ),
-    ),
+    .describe("taken: it prints, or printed, at the other printer."),
 });
 
 export const printOfferRoutes = defineRoutes("queues", {
@@ -36,12 +31,7 @@ export const printOfferRoutes = defineRoutes("queues", {
         .string()
         .max(4000)
         .default("")
-        .meta(
-          note(
-            "options of the job, as CUPS hands them to a backend",
-            "options de l'impression, telles que CUPS les passe à un backend",
-          ),
-        ),
+        .describe("Options of the job, as CUPS hands them to a backend."),
     }),
     answer: z.object({
       job: z.string().exactOptional(),

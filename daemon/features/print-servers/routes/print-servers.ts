@@ -2,7 +2,7 @@
 // servers and computers.
 import { z } from "zod";
 import { skipReasons } from "#domain/jobs/charges/counted-print.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import { queueName, text } from "#http/schemas/shapes.ts";
 
@@ -10,19 +10,17 @@ const document = ["application/octet-stream"] as const;
 
 export const windowsQueue = z
   .object({
-    /** The queue's name on the Windows server. */
-    name: z.string(),
+    name: z.string().describe("The queue's name on the Windows server."),
     port: z.string(),
     driver: z.string(),
     location: z.string(),
-    /** The URI at which a box can reach the queue's printer. */
-    uri: z.string().exactOptional(),
-    /** If `uri` is absent, a sentence that says why a box cannot print to this queue's printer. */
-    sentence: z.string().exactOptional(),
-    /** A free name for the printer and its queue on the box. */
-    suggested: z.string(),
-    /** The box's existing printer with this URI, if any. */
-    added: z.string().exactOptional(),
+    uri: z.string().exactOptional().describe("The URI at which a box can reach the queue's printer."),
+    sentence: z
+      .string()
+      .exactOptional()
+      .describe("If `uri` is absent, a sentence that says why a box cannot print to this queue's printer."),
+    suggested: z.string().describe("A free name for the printer and its queue on the box."),
+    added: z.string().exactOptional().describe("The box's existing printer with this URI, if any."),
   })
   .meta({ id: "WindowsQueue" });
 export type WindowsQueueView = z.output<typeof windowsQueue>;
@@ -31,9 +29,7 @@ const printLogAnswer = z.object({
   found: z.int(),
   counted: z.int(),
   impressions: z.int(),
-  printers: z
-    .array(z.string())
-    .meta(note("printers that the import added", "imprimantes ajoutées par l'import")),
+  printers: z.array(z.string()).describe("Printers that the import added."),
   skipped: z
     .array(
       z.object({
@@ -42,20 +38,18 @@ const printLogAnswer = z.object({
         sentence: z.string(),
         lines: z
           .array(z.object({ line: z.int(), text: z.string() }))
-          .meta(
-            note(
-              "the first twenty; in XML, events are numbered",
-              "les vingt premières ; en XML, ce sont les événements qui sont numérotés",
-            ),
-          ),
+          .describe("The first twenty; in XML, events are numbered."),
       }),
     )
-    .meta(note("lines that were not counted, by reason", "lignes non comptées, par motif")),
+    .describe("Lines that were not counted, by reason."),
 });
 export type PrintLogAnswer = z.output<typeof printLogAnswer>;
 
-/** A Windows printer or port name, which has at most 220 characters. */
-const windowsName = z.string().min(1).max(256);
+const windowsName = z
+  .string()
+  .min(1)
+  .max(256)
+  .describe("A Windows printer or port name, which has at most 220 characters.");
 
 export const printServerRoutes = defineRoutes("queues", {
   "POST /api/v1/print-servers/windows/preview": {
@@ -70,15 +64,7 @@ export const printServerRoutes = defineRoutes("queues", {
       queues: z.array(windowsQueue),
       refused: z.array(refusedRow),
       ...unusedFields,
-      lpdPort: z
-        .int()
-        .exactOptional()
-        .meta(
-          note(
-            "the box's LPR port; absent if LPR is off",
-            "le port LPR du boîtier ; absent si LPR est désactivé",
-          ),
-        ),
+      lpdPort: z.int().exactOptional().describe("The box's LPR port; absent if LPR is off."),
     }),
     document,
   },
@@ -122,14 +108,7 @@ export const printServerRoutes = defineRoutes("queues", {
     permission: "prints.count",
     ...usualSafeguards,
     query: z.strictObject({
-      server: text
-        .exactOptional()
-        .meta(
-          note(
-            "name of the server, for logs that do not say it",
-            "nom du serveur, pour les journaux qui ne le disent pas",
-          ),
-        ),
+      server: text.exactOptional().describe("Name of the server, for logs that do not say it."),
     }),
     answer: printLogAnswer,
     document,

@@ -5,23 +5,27 @@ import { queryBoolean } from "#http/schemas/shapes.ts";
 
 export const foundPrinter = z
   .object({
-    /** The name that the printer announces, or else its address. */
-    name: z.string(),
+    name: z.string().describe("The name that the printer announces, or else its address."),
     uri: z.string(),
     model: z.string().exactOptional(),
     place: z.string().exactOptional(),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
-    /** A suggested name that is URL-safe and not yet in use. */
-    suggested: z.string(),
-    /** A suggested title for people to read, from the printer's place or model. It is never an address. */
-    suggestedTitle: z.string().exactOptional(),
-    /** The printer's name, if it is already set up. */
-    added: z.string().exactOptional(),
-    /** The UUID that it announces. */
-    uuid: z.string().exactOptional(),
-    /** Set if it is a known printer that has left its address. Saving that printer with `uri` takes the new one. */
-    moved: z.object({ printer: z.string(), from: z.string() }).exactOptional(),
+    suggested: z.string().describe("A suggested name that is URL-safe and not yet in use."),
+    suggestedTitle: z
+      .string()
+      .exactOptional()
+      .describe(
+        "A suggested title for people to read, from the printer's place or model. It is never an address.",
+      ),
+    added: z.string().exactOptional().describe("The printer's name, if it is already set up."),
+    uuid: z.string().exactOptional().describe("The UUID that it announces."),
+    moved: z
+      .object({ printer: z.string(), from: z.string() })
+      .exactOptional()
+      .describe(
+        "Set if it is a known printer that has left its address. Saving that printer with `uri` takes the new one.",
+      ),
   })
   .meta({ id: "FoundPrinter" });
 export type FoundPrinter = z.output<typeof foundPrinter>;

@@ -9,21 +9,13 @@ import {
   maxDriverCodeLength,
   maxDriverCommands,
 } from "#domain/printers/queue-driver.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, printerName } from "#http/schemas/shapes.ts";
 
 const driverFields = {
   name: z.string().trim().min(1).max(200),
-  language: z.enum(driverLanguages).meta(note("the driver's output format", "format de sortie du pilote")),
-  colors: z
-    .enum(driverColors)
-    .exactOptional()
-    .meta(
-      note(
-        "colours of its printers; absent: as they report",
-        "couleurs de ses imprimantes ; absent : selon ce qu'elles annoncent",
-      ),
-    ),
+  language: z.enum(driverLanguages).describe("The driver's output format."),
+  colors: z.enum(driverColors).exactOptional().describe("Colours of its printers; absent: as they report."),
   commands: z
     .array(
       z.object({ means: z.enum(commandMeanings), code: z.string().trim().min(1).max(maxDriverCodeLength) }),
@@ -31,25 +23,15 @@ const driverFields = {
     .max(maxDriverCommands)
     .readonly()
     .exactOptional()
-    .meta(
-      note(
-        "the PJL or PostScript that its PPD gives for each choice; &copies; stands for the number of copies",
-        "le PJL ou le PostScript que son PPD donne pour chaque choix ; &copies; remplace le nombre d'exemplaires",
-      ),
+    .describe(
+      "The PJL or PostScript that its PPD gives for each choice; &copies; stands for the number of copies.",
     ),
 };
 
 export const queueDriver = z
   .object({
     ...driverFields,
-    printers: z
-      .array(z.string())
-      .meta(
-        note(
-          "printers that get its files unconverted",
-          "imprimantes qui reçoivent ses fichiers sans conversion",
-        ),
-      ),
+    printers: z.array(z.string()).describe("Printers that get its files unconverted."),
   })
   .meta({ id: "QueueDriver" });
 export type QueueDriverView = z.output<typeof queueDriver>;
@@ -57,11 +39,7 @@ export type QueueDriverView = z.output<typeof queueDriver>;
 export const queueDriverIn = z.union([
   z.strictObject({
     ...driverFields,
-    printers: z
-      .array(printerName)
-      .max(64)
-      .exactOptional()
-      .meta(note("absent: all printers of the queue", "absent : toutes les imprimantes de la file")),
+    printers: z.array(printerName).max(64).exactOptional().describe("Absent: all printers of the queue."),
   }),
   z.literal(false),
 ]);
@@ -94,20 +72,8 @@ export const driverRoutes = defineRoutes("queues", {
       options: z.array(z.enum(driverOptions)),
       removed: z
         .array(z.enum(removedCommands))
-        .meta(
-          note(
-            "kinds of commands that would not reach the printer",
-            "sortes de commandes qui n'atteindraient pas l'imprimante",
-          ),
-        ),
-      original: z
-        .boolean()
-        .meta(
-          note(
-            "a queue that is tied to the driver would pass it on unconverted",
-            "une file liée au pilote le transmettrait sans conversion",
-          ),
-        ),
+        .describe("Kinds of commands that would not reach the printer."),
+      original: z.boolean().describe("A queue that is tied to the driver would pass it on unconverted."),
     }),
     document: ["application/octet-stream"],
   },

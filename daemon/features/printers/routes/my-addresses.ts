@@ -8,30 +8,40 @@ const address = z
   .object({
     id: z.string(),
     queue: z.string(),
-    /** The user's name for the device. Absent if an administrator created the address. */
-    device: z.string().exactOptional(),
+    device: z
+      .string()
+      .exactOptional()
+      .describe("The user's name for the device. Absent if an administrator created the address."),
     createdAt: time,
-    /** When the first job was sent to it. */
-    firstUsedAt: time.exactOptional(),
+    firstUsedAt: time.exactOptional().describe("When the first job was sent to it."),
   })
   .meta({ id: "MyAddress" });
 
 const myAddressesView = z.object({
   addresses: z.array(address),
-  /** The queues that a device can be set up for. */
-  queues: z.array(
-    z.object({
-      name: z.string(),
-      uri: z.string(),
-      default: z.boolean(),
-      /** The name under which a personal address of the queue appears on a device. */
-      personalName: z.string(),
-      /** Whether a device can find the queue by itself, and is then asked for a password that the user has. */
-      asksPassword: z.boolean(),
-    }),
-  ),
-  /** Set if the caller's network allows no printing, or if its computers are probably not their users' own. */
-  network: z.enum(["no-printing", "shared"]).exactOptional(),
+  queues: z
+    .array(
+      z.object({
+        name: z.string(),
+        uri: z.string(),
+        default: z.boolean(),
+        personalName: z
+          .string()
+          .describe("The name under which a personal address of the queue appears on a device."),
+        asksPassword: z
+          .boolean()
+          .describe(
+            "Whether a device can find the queue by itself, and is then asked for a password that the user has.",
+          ),
+      }),
+    )
+    .describe("The queues that a device can be set up for."),
+  network: z
+    .enum(["no-printing", "shared"])
+    .exactOptional()
+    .describe(
+      "Set if the caller's network allows no printing, or if its computers are probably not their users' own.",
+    ),
 });
 export type MyAddressesView = z.output<typeof myAddressesView>;
 
@@ -58,12 +68,11 @@ export const myAddressRoutes = defineRoutes("me", {
     answer: z.object({
       id: z.string(),
       uri: z.string(),
-      /** The name under which the printer appears on the user's device. */
-      name: z.string(),
-      /** Address of the profile for Apple's devices. */
-      profile: z.string(),
-      /** Addresses of the scripts that add the printer to a computer. */
-      scripts: z.object({ shell: z.string(), powershell: z.string() }),
+      name: z.string().describe("The name under which the printer appears on the user's device."),
+      profile: z.string().describe("Address of the profile for Apple's devices."),
+      scripts: z
+        .object({ shell: z.string(), powershell: z.string() })
+        .describe("Addresses of the scripts that add the printer to a computer."),
     }),
   },
   "DELETE /api/v1/me/addresses/{address}": {

@@ -7,7 +7,7 @@ import {
   type PricedSize,
   pricedSizes,
 } from "#domain/jobs/charges/size-price.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   amount,
   done,
@@ -28,40 +28,32 @@ const forEachSize = <T>(factor: T) =>
  */
 const sizesIn = z
   .strictObject(forEachSize(z.int().min(1).max(maxSizeFactor).nullable().exactOptional()))
-  .meta(
-    note(
-      "permille of the price of A4; null removes a factor",
-      "pour mille du prix de l'A4 ; null retire un facteur",
-    ),
-  );
+  .describe("Permille of the price of A4; null removes a factor.");
 export const sizesOut = z
   .object(forEachSize(z.int().min(0).exactOptional()))
-  .meta(note("permille of the price of A4", "pour mille du prix de l'A4"));
+  .describe("Permille of the price of A4.");
 export const buildTariffSchema = <T extends z.ZodType>(price: T) =>
   z
     .partialRecord(z.enum(pricedSizes.flatMap(listTariffKeys)), price)
-    .meta(
-      note(
-        "prices of one side that come before the factors, such as `a3.color` or `a4.mono.duplex`; null removes one",
-        "prix d'une face qui passent avant les facteurs, comme `a3.color` ou `a4.mono.duplex` ; null en retire un",
-      ),
+    .describe(
+      "Prices of one side that come before the factors, such as `a3.color` or `a4.mono.duplex`; null removes one.",
     );
 const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
   z
     .strictObject({ by: z.enum(largeFormatMeasures), mono: price, color: price })
-    .meta(
-      note(
-        "prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor",
-        "prix du mètre carré, ou du mètre de grand côté, des pages plus grandes que l'A3 dont le format n'a pas de facteur",
-      ),
+    .describe(
+      "Prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor.",
     );
 export const largeFormatOut = buildLargeFormatSchema(moneyOut);
 /** Price factors by user group. A group with 0 pays nothing. */
-const groups = z
-  .record(groupName, z.int().min(0).max(100_000))
-  .meta(note("permille of the price, by group", "pour mille du prix, par groupe"));
-/** VAT included in the prices, in permille of the net amount (200 is 20 %). With 0, receipts show no VAT. */
-const vat = z.int().min(0).max(1000);
+const groups = z.record(groupName, z.int().min(0).max(100_000)).describe("Permille of the price, by group.");
+const vat = z
+  .int()
+  .min(0)
+  .max(1000)
+  .describe(
+    "VAT included in the prices, in permille of the net amount (200 is 20 %). With 0, receipts show no VAT.",
+  );
 const buildCopierPricesSchema = <T extends z.ZodType>(price: T) => {
   const each = price.exactOptional();
   return z.object({ mono: each, color: each, scan: each, fax: each });
@@ -77,8 +69,9 @@ const pricesOut = {
   finishing: moneyOut,
   finishes: finishPrices(moneyOut),
   paperTypes: paperTypePrices(moneyOut),
-  /** Prices at copiers, where they differ from the prices of prints. */
-  copier: buildCopierPricesSchema(moneyOut),
+  copier: buildCopierPricesSchema(moneyOut).describe(
+    "Prices at copiers, where they differ from the prices of prints.",
+  ),
   groups,
   vat,
 };
@@ -89,8 +82,10 @@ export const priceView = z
     shared: sharedMark,
     ...pricesOut,
     version,
-    /** Scheduled prices, which apply from the start of `day` in the box's time zone. */
-    next: z.object({ day, ...pricesOut }).exactOptional(),
+    next: z
+      .object({ day, ...pricesOut })
+      .exactOptional()
+      .describe("Scheduled prices, which apply from the start of `day` in the box's time zone."),
   })
   .meta({ id: "Price" });
 export type PriceView = z.output<typeof priceView>;
@@ -117,34 +112,44 @@ export const priceRoutes = defineRoutes("prices", {
       color: amount.exactOptional(),
       sizes: sizesIn.default({}),
       tariff: buildTariffSchema(amount.nullable()).exactOptional(),
-      /** Null removes these prices. */
-      largeFormat: buildLargeFormatSchema(amount).nullable().exactOptional(),
-      /** Price of each side of a two-sided sheet, in permille of the one-sided price. */
-      duplex: z.int().min(1).max(1_000).exactOptional(),
-      /** Price per sheet of paper. */
-      sheet: amount.exactOptional(),
-      /** Price per copy that is stapled, punched or both. */
-      finishing: amount.exactOptional(),
-      /**
-       * Prices per copy for each kind of finishing. They replace all the stored finishing prices. Stapling,
-       * hole punching and booklets cost the general `finishing` price if they are not listed here.
-       */
-      finishes: finishPrices(amount).exactOptional(),
-      /** Surcharges per sheet by paper type, such as `cardstock`; replaces all stored ones. */
-      paperTypes: paperTypePrices(amount).exactOptional(),
-      /**
-       * Prices for copies, scans and faxes made at copiers. They replace all the stored copier prices. By
-       * default a copy costs the same as a print, and scans and faxes are free.
-       */
-      copier: buildCopierPricesSchema(amount).strict().exactOptional(),
-      /**
-       * Price factors by user group; replaces all stored ones. A user in several groups gets the lowest
-       * factor.
-       */
-      groups: groups.exactOptional(),
+      largeFormat: buildLargeFormatSchema(amount)
+        .nullable()
+        .exactOptional()
+        .describe("Null removes these prices."),
+      duplex: z
+        .int()
+        .min(1)
+        .max(1_000)
+        .exactOptional()
+        .describe("Price of each side of a two-sided sheet, in permille of the one-sided price."),
+      sheet: amount.exactOptional().describe("Price per sheet of paper."),
+      finishing: amount.exactOptional().describe("Price per copy that is stapled, punched or both."),
+      finishes: finishPrices(amount)
+        .exactOptional()
+        .describe(
+          "Prices per copy for each kind of finishing. They replace all the stored finishing prices. Stapling, hole punching and booklets cost the general `finishing` price if they are not listed here.",
+        ),
+      paperTypes: paperTypePrices(amount)
+        .exactOptional()
+        .describe("Surcharges per sheet by paper type, such as `cardstock`; replaces all stored ones."),
+      copier: buildCopierPricesSchema(amount)
+        .strict()
+        .exactOptional()
+        .describe(
+          "Prices for copies, scans and faxes made at copiers. They replace all the stored copier prices. By default a copy costs the same as a print, and scans and faxes are free.",
+        ),
+      groups: groups
+        .exactOptional()
+        .describe(
+          "Price factors by user group; replaces all stored ones. A user in several groups gets the lowest factor.",
+        ),
       vat: vat.exactOptional(),
-      /** The day from which these prices apply. `never` applies them now and cancels any scheduled change. */
-      from: z.union([day, z.literal("never")]).exactOptional(),
+      from: z
+        .union([day, z.literal("never")])
+        .exactOptional()
+        .describe(
+          "The day from which these prices apply. `never` applies them now and cancels any scheduled change.",
+        ),
       version: version.exactOptional(),
     }),
     answer: priceView,

@@ -7,16 +7,17 @@ import { optionName } from "#http/schemas/shapes.ts";
 
 const optionValue = z.string().refine(isOptionName);
 
-/**
- * Print option values as IPP keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. To unset an option,
- * give it the value `auto`, or `none` if it is a finishing option such as stapling.
- */
-export const optionValues = z.partialRecord(optionName, optionValue);
+export const optionValues = z
+  .partialRecord(optionName, optionValue)
+  .describe(
+    'Print option values as IPP keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. To unset an option, give it the value `auto`, or `none` if it is a finishing option such as stapling.',
+  );
 
-/**
- * A print option with its current value and all possible values. The first possible value means "not set".
- */
-export const optionChoice = z.object({ name: optionName, value: z.string(), values: z.array(z.string()) });
+export const optionChoice = z
+  .object({ name: optionName, value: z.string(), values: z.array(z.string()) })
+  .describe(
+    'A print option with its current value and all possible values. The first possible value means "not set".',
+  );
 export type OptionChoiceView = z.output<typeof optionChoice>;
 
 export const loadedTray = z.object({

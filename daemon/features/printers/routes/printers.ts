@@ -3,7 +3,7 @@ import { z } from "zod";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
 import {
   count,
@@ -19,44 +19,38 @@ import { loadedTray } from "./print-options.ts";
 
 const maxGroupsOfPrinter = 20;
 
-/**
- * A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known.
- * `some` means that the printer only reports "not empty".
- */
-const supply = z.object({
-  name: z.string(),
-  level: z.int().min(0).max(100).exactOptional(),
-  some: z.literal(true).exactOptional(),
-  low: z.literal(true).exactOptional(),
-  waste: z.literal(true).exactOptional(),
-  colors: z.array(z.string()),
-});
+const supply = z
+  .object({
+    name: z.string(),
+    level: z.int().min(0).max(100).exactOptional(),
+    some: z.literal(true).exactOptional(),
+    low: z.literal(true).exactOptional(),
+    waste: z.literal(true).exactOptional(),
+    colors: z.array(z.string()),
+  })
+  .describe(
+    'A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known. `some` means that the printer only reports "not empty".',
+  );
 export type SupplyView = z.output<typeof supply>;
 
-/** Paper in a tray, as the printer reports it. */
-const paperLevel = z.object({
-  name: z.string(),
-  state: z
-    .enum(paperStates)
-    .meta(
-      note(
-        "some: not empty; other: the tray has no level to report",
-        "some : pas vide ; other : le bac ne mesure pas de niveau",
-      ),
-    ),
-  level: z.int().min(0).max(100).exactOptional().meta(note("percent", "pour cent")),
-  sheets: z.int().exactOptional(),
-});
+const paperLevel = z
+  .object({
+    name: z.string(),
+    state: z.enum(paperStates).describe("some: not empty; other: the tray has no level to report."),
+    level: z.int().min(0).max(100).exactOptional().describe("Percent."),
+    sheets: z.int().exactOptional(),
+  })
+  .describe("Paper in a tray, as the printer reports it.");
 
 /** A fault or a low supply. `supply` is the printer's own word for the supply. */
 const alertFacts = {
   cause: z.enum(alertCauses),
   supply: z.string().exactOptional(),
-  /** The printer's state reasons when the alert began. */
-  reasons: z.array(z.string()),
+  reasons: z.array(z.string()).describe("The printer's state reasons when the alert began."),
 };
-/** `since` is absent for the first seconds, until a box has recorded the alert. */
-export const currentAlert = z.object({ ...alertFacts, since: time.exactOptional() });
+export const currentAlert = z
+  .object({ ...alertFacts, since: time.exactOptional() })
+  .describe("`since` is absent for the first seconds, until a box has recorded the alert.");
 export type CurrentAlertView = z.output<typeof currentAlert>;
 const recordedAlert = z.object({ ...alertFacts, since: time, until: time.exactOptional() });
 export type RecordedAlertView = z.output<typeof recordedAlert>;
@@ -64,13 +58,13 @@ export type RecordedAlertView = z.output<typeof recordedAlert>;
 const authentication = z.enum(["sha256", "sha1", "md5"]);
 
 /** The display name. If it is empty, the name used in addresses is shown. */
-export const title = z.string().meta(note("display name", "nom affiché"));
+export const title = z.string().describe("Display name.");
 export const titleIn = z
   .string()
   .trim()
   .max(64)
   .exactOptional()
-  .meta(note("display name; empty: the name in its URL", "nom affiché ; vide : celui de son adresse"));
+  .describe("Display name; empty: the name in its URL.");
 
 export const printerView = z
   .object({
@@ -80,72 +74,89 @@ export const printerView = z
     title: title.exactOptional(),
     place: z.string().exactOptional(),
     comment: z.string().exactOptional(),
-    /** The name of the site (location) that the printer belongs to. */
-    site: z.string().exactOptional(),
-    /** The hours during which the printer prints. If absent, it always does. */
-    hours: z.array(hours).exactOptional(),
-    /** The printer is cleared to print confidential documents. */
-    cleared: z.literal(true).exactOptional(),
-    /** The printer groups that this printer belongs to. */
-    groups: z.array(z.string()).exactOptional(),
-    /** The printer's terminals require the user's PIN or password in addition to the card. */
-    pinNeeded: z.literal(true).exactOptional(),
+    site: z.string().exactOptional().describe("The name of the site (location) that the printer belongs to."),
+    hours: z
+      .array(hours)
+      .exactOptional()
+      .describe("The hours during which the printer prints. If absent, it always does."),
+    cleared: z
+      .literal(true)
+      .exactOptional()
+      .describe("The printer is cleared to print confidential documents."),
+    groups: z.array(z.string()).exactOptional().describe("The printer groups that this printer belongs to."),
+    pinNeeded: z
+      .literal(true)
+      .exactOptional()
+      .describe("The printer's terminals require the user's PIN or password in addition to the card."),
     outOfService: z.literal(true).exactOptional(),
-    /**
-     * Jobs sent to this printer carry an accounting code. It is the printer's own code or, if `payers` is
-     * set, the code of the user who pays.
-     */
     accounting: z
       .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "Jobs sent to this printer carry an accounting code. It is the printer's own code or, if `payers` is set, the code of the user who pays.",
+      ),
     version,
     makeModel: z.string().exactOptional(),
     serial: z.string().exactOptional(),
     uuid: z.string().exactOptional(),
-    /** The model that answered before, until the printer is saved unchanged or calibrated. */
-    formerModel: z.string().exactOptional(),
+    formerModel: z
+      .string()
+      .exactOptional()
+      .describe("The model that answered before, until the printer is saved unchanged or calibrated."),
     formats: z.array(z.string()).exactOptional(),
     color: z.boolean().exactOptional(),
-    /** The printer does not say whether it has colour, so the box converts documents to grey. */
-    colorUnknown: z.literal(true).exactOptional(),
+    colorUnknown: z
+      .literal(true)
+      .exactOptional()
+      .describe("The printer does not say whether it has colour, so the box converts documents to grey."),
     duplex: z.boolean().exactOptional(),
     askedAt: time.exactOptional(),
-    /** The printer can staple or punch. */
-    finishes: z.literal(true).exactOptional(),
-    /** The printer's trays, paper types, bins, finishes and other options, as IPP keywords. */
-    options: z.partialRecord(optionName, z.array(z.string())).exactOptional(),
-    /** The paper that the printer reports in its trays. */
-    loaded: z.array(loadedTray).exactOptional(),
-    /** The device is a print server that forwards jobs, so it never knows what was actually printed. */
-    passesOn: z.literal(true).exactOptional(),
-    /** The SNMP version 3 user that is configured for this printer. */
+    finishes: z.literal(true).exactOptional().describe("The printer can staple or punch."),
+    options: z
+      .partialRecord(optionName, z.array(z.string()))
+      .exactOptional()
+      .describe("The printer's trays, paper types, bins, finishes and other options, as IPP keywords."),
+    loaded: z.array(loadedTray).exactOptional().describe("The paper that the printer reports in its trays."),
+    passesOn: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The device is a print server that forwards jobs, so it never knows what was actually printed.",
+      ),
     snmp: z
       .object({
         user: z.string(),
         authentication: authentication.exactOptional(),
         encrypts: z.literal(true).exactOptional(),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe("The SNMP version 3 user that is configured for this printer."),
     evidence: z
       .object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time })
       .exactOptional(),
-    /**
-     * The printer ignored the request for a second copy when its page counting was tested, so the box
-     * produces the copies itself.
-     */
-    singleCopies: z.literal(true).exactOptional(),
-    /**
-     * The printer reported no pages when its page counting was tested, so jobs are charged for the pages sent
-     * to it.
-     */
-    countsNothing: z.literal(true).exactOptional(),
+    singleCopies: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The printer ignored the request for a second copy when its page counting was tested, so the box produces the copies itself.",
+      ),
+    countsNothing: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The printer reported no pages when its page counting was tested, so jobs are charged for the pages sent to it.",
+      ),
     state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),
     reasons: z.array(z.string()),
     supplies: z.array(supply),
-    /** Paper level of each tray. Absent if the printer reports no trays. */
-    paperLevels: z.array(paperLevel).exactOptional(),
-    /** The printer's current alerts, with the most serious first. Absent if it has none. */
-    alerts: z.array(currentAlert).exactOptional(),
+    paperLevels: z
+      .array(paperLevel)
+      .exactOptional()
+      .describe("Paper level of each tray. Absent if the printer reports no trays."),
+    alerts: z
+      .array(currentAlert)
+      .exactOptional()
+      .describe("The printer's current alerts, with the most serious first. Absent if it has none."),
   })
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
@@ -153,11 +164,11 @@ export type PrinterView = z.output<typeof printerView>;
 const snmpPassword = z.union([z.literal(""), z.string().min(8).max(64)]).default("");
 
 const printer = z.object({ printer: printerName });
-/**
- * `kept` holds the removed printer's calibration and credentials, encrypted. To restore them, send this value
- * back when adding the printer again.
- */
-const removalResponse = done.extend({ kept: z.string() });
+const removalResponse = done
+  .extend({ kept: z.string() })
+  .describe(
+    "`kept` holds the removed printer's calibration and credentials, encrypted. To restore them, send this value back when adding the printer again.",
+  );
 
 export const printerRoutes = defineRoutes("printers", {
   "GET /api/v1/printers": {
@@ -184,57 +195,28 @@ export const printerRoutes = defineRoutes("printers", {
     params: printer,
     body: z.strictObject({
       uri: z.string().trim().min(1).max(1000),
-      keepsDevice: z
-        .boolean()
-        .exactOptional()
-        .meta(
-          note(
-            "true: accepts no other device at the same address",
-            "true : n'accepte aucun autre appareil à la même adresse",
-          ),
-        ),
+      keepsDevice: z.boolean().exactOptional().describe("true: accepts no other device at the same address."),
       price: priceName.exactOptional(),
       title: titleIn,
       place: z.string().trim().max(64).exactOptional(),
       comment: z.string().trim().max(200).exactOptional(),
-      site: z
-        .string()
-        .trim()
-        .max(200)
-        .exactOptional()
-        .meta(note("the printer's site; empty: none", "site où elle se trouve ; vide : aucun")),
+      site: z.string().trim().max(200).exactOptional().describe("The printer's site; empty: none."),
       hours: z
         .array(hours)
         .max(maxGroupsOfPrinter)
         .exactOptional()
-        .meta(note("opening hours; empty: always open", "heures d'ouverture ; vide : toujours ouverte")),
-      cleared: z
-        .boolean()
-        .exactOptional()
-        .meta(note("may print confidential documents", "peut imprimer les documents confidentiels")),
+        .describe("Opening hours; empty: always open."),
+      cleared: z.boolean().exactOptional().describe("May print confidential documents."),
       groups: z
         .array(z.string().trim().min(1).max(64))
         .max(maxGroupsOfPrinter)
         .exactOptional()
-        .meta(
-          note(
-            "groups of printers that it is in, to which access rights apply",
-            "ses groupes d'imprimantes, auxquels les droits s'appliquent",
-          ),
-        ),
-      outOfService: z
-        .boolean()
-        .exactOptional()
-        .meta(note("nothing is printed or copied here", "rien n'y est imprimé ni copié")),
+        .describe("Groups of printers that it is in, to which access rights apply."),
+      outOfService: z.boolean().exactOptional().describe("Nothing is printed or copied here."),
       pinNeeded: z
         .boolean()
         .exactOptional()
-        .meta(
-          note(
-            "a card prints nothing here without its owner's PIN or password",
-            "une carte n'y imprime rien sans le PIN ou le mot de passe de son propriétaire",
-          ),
-        ),
+        .describe("A card prints nothing here without its owner's PIN or password."),
       accounting: z
         .strictObject({
           make: z.enum([...codeMakes, "none"]),
@@ -247,11 +229,8 @@ export const printerRoutes = defineRoutes("printers", {
             .exactOptional(),
         })
         .exactOptional()
-        .meta(
-          note(
-            "accounting code sent with each job; with `payers`, jobs carry their user's copier code. Codes are never returned",
-            "code comptable envoyé avec chaque impression ; avec `payers`, elles portent le code de copieur de leur auteur. Les codes ne sont jamais renvoyés",
-          ),
+        .describe(
+          "Accounting code sent with each job; with `payers`, jobs carry their user's copier code. Codes are never returned.",
         ),
       snmp: z
         .strictObject({
@@ -261,11 +240,8 @@ export const printerRoutes = defineRoutes("printers", {
           encryption: snmpPassword,
         })
         .exactOptional()
-        .meta(
-          note(
-            "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned",
-            "identifiants SNMPv3 ; sans utilisateur, ceux des réglages s'appliquent. Les mots de passe ne sont jamais renvoyés",
-          ),
+        .describe(
+          "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned.",
         ),
       kept: z.string().max(10_000).exactOptional(),
       version: version.exactOptional(),
@@ -293,15 +269,13 @@ export const printerRoutes = defineRoutes("printers", {
     query: z.strictObject({ limit: count(200).default(50) }),
     answer: z.object({
       alerts: z.array(recordedAlert),
-      /** The number of alerts in the last year, including those beyond `limit`. */
-      total: z.int(),
-      /** The number of jams in the last 30 days. */
-      recentJams: z.int(),
+      total: z.int().describe("The number of alerts in the last year, including those beyond `limit`."),
+      recentJams: z.int().describe("The number of jams in the last 30 days."),
       waiting: z.int(),
-      /** The printer's own lifetime counter, as this box last read it. */
       counter: z
         .object({ unit: z.enum(["impressions", "sheets"]), count: z.int(), color: z.int().exactOptional() })
-        .exactOptional(),
+        .exactOptional()
+        .describe("The printer's own lifetime counter, as this box last read it."),
     }),
   },
   "GET /api/v1/printers/{printer}/unexplained": {
@@ -314,11 +288,11 @@ export const printerRoutes = defineRoutes("printers", {
     params: printer,
     answer: z.object({
       counted: z.boolean(),
-      /**
-       * The days on which the printer counted pages that no job explains, newest first. `amount` is the least
-       * that those pages would have cost.
-       */
-      days: z.array(z.object({ day: z.string(), pages: z.int(), amount: moneyOut })),
+      days: z
+        .array(z.object({ day: z.string(), pages: z.int(), amount: moneyOut }))
+        .describe(
+          "The days on which the printer counted pages that no job explains, newest first. `amount` is the least that those pages would have cost.",
+        ),
     }),
   },
   "GET /api/v1/printers/{printer}/ways-in": {

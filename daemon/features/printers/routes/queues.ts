@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { isOneSite } from "#domain/access/address-range.ts";
 import { maxQueuePrinters } from "#domain/printers/printing.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   done,
   maxSettingsBodyBytes,
@@ -20,12 +20,7 @@ const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).re
 
 const release = z
   .enum(["manual", "automatic"])
-  .meta(
-    note(
-      "what a card tap does for users with no preference: list their jobs, or print them",
-      "effet d'une carte pour les personnes sans préférence : afficher leurs documents, ou les imprimer",
-    ),
-  );
+  .describe("What a card tap does for users with no preference: list their jobs, or print them.");
 
 export const queueView = z
   .object({
@@ -34,37 +29,23 @@ export const queueView = z
     mode: z.enum(["direct", "pull", "tracked"]),
     printers: z.array(z.string()),
     title: title.exactOptional(),
-    trustedComputers: z
-      .array(z.string())
-      .meta(
-        note(
-          "addresses and networks whose user names are trusted",
-          "adresses et réseaux dont les noms d'utilisateur sont fiables",
-        ),
-      ),
+    trustedComputers: z.array(z.string()).describe("Addresses and networks whose user names are trusted."),
     release,
     least: z.enum(["none", "named", "bound", "proven"]),
     tell: z.enum(["auto", "held", "completed"]),
-    closed: z
-      .boolean()
-      .meta(
-        note("accepts no jobs until it is reopened", "n'accepte aucune impression jusqu'à sa réouverture"),
-      ),
-    paused: z
-      .boolean()
-      .meta(
-        note(
-          "holds all jobs, or only new ones, until it is resumed",
-          "retient toutes les impressions, ou seulement les nouvelles, jusqu'à la reprise",
-        ),
-      ),
+    closed: z.boolean().describe("Accepts no jobs until it is reopened."),
+    paused: z.boolean().describe("Holds all jobs, or only new ones, until it is resumed."),
     driver: queueDriver.exactOptional(),
     raw: z.boolean().exactOptional(),
     default: z.boolean(),
-    defaults: queueDefaults.meta(note("default print options", "options par défaut de ses impressions")),
+    defaults: queueDefaults.describe("Default print options."),
     uri: z.string(),
-    /** The same address over TLS, which is the one to give to computers. Absent if the box has no TLS. */
-    secureUri: z.string().exactOptional(),
+    secureUri: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The same address over TLS, which is the one to give to computers. Absent if the box has no TLS.",
+      ),
     version,
   })
   .meta({ id: "Queue" });
@@ -102,23 +83,13 @@ export const queueRoutes = defineRoutes("queues", {
         .array(printerName)
         .min(1)
         .max(maxQueuePrinters)
-        .meta(
-          note(
-            "a direct or tracked queue with several printers is a pool",
-            "une file directe ou enregistrée à plusieurs imprimantes est un pool",
-          ),
-        ),
+        .describe("A direct or tracked queue with several printers is a pool."),
       title: titleIn,
       trustedComputers: z
         .array(trustedComputer)
         .max(maxQueuePrinters)
         .exactOptional()
-        .meta(
-          note(
-            "computers that sign people in: the user name they give is trusted as a sign-in",
-            "ordinateurs où l'on se connecte : le nom d'utilisateur qu'ils donnent vaut une connexion",
-          ),
-        ),
+        .describe("Computers that sign people in: the user name they give is trusted as a sign-in."),
       least: z.enum(["none", "named", "bound", "proven"]).exactOptional(),
       tell: z.enum(["auto", "held", "completed"]).exactOptional(),
       release: release.exactOptional(),
@@ -126,29 +97,14 @@ export const queueRoutes = defineRoutes("queues", {
       paused: z.boolean().exactOptional(),
       defaults: queueDefaults
         .exactOptional()
-        .meta(
-          note(
-            "the complete set of default print options; empty: none",
-            "toutes les options par défaut de ses impressions ; vide : aucune",
-          ),
-        ),
+        .describe("The complete set of default print options; empty: none."),
       driver: queueDriverIn
         .exactOptional()
-        .meta(
-          note(
-            "the files of this driver pass to its printers unconverted; false: all are converted",
-            "les fichiers de ce pilote passent sans conversion à ses imprimantes ; false : tous sont convertis",
-          ),
-        ),
+        .describe("The files of this driver pass to its printers unconverted; false: all are converted."),
       raw: z
         .boolean()
         .exactOptional()
-        .meta(
-          note(
-            "documents pass byte for byte, also those that cannot be counted",
-            "les documents passent octet pour octet, même ceux qui ne se comptent pas",
-          ),
-        ),
+        .describe("Documents pass byte for byte, also those that cannot be counted."),
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
     }),
@@ -197,20 +153,15 @@ export const queueRoutes = defineRoutes("queues", {
     permission: "equipment.change",
     params: queue,
     query: z.object({
-      host: dnsName
-        .exactOptional()
-        .meta(
-          note(
-            "name or IPv4 address at which the computers reach the box",
-            "nom ou adresse IPv4 où les postes joignent le boîtier",
-          ),
-        ),
+      host: dnsName.exactOptional().describe("Name or IPv4 address at which the computers reach the box."),
     }),
     answer: z.object({
       uri: z.string(),
       scripts: z.array(z.object({ file: z.string(), text: z.string() })),
-      /** What the site needs so that the scripts still work after a box is replaced. */
-      lacks: z.enum(["name", "certificate"]).exactOptional(),
+      lacks: z
+        .enum(["name", "certificate"])
+        .exactOptional()
+        .describe("What the site needs so that the scripts still work after a box is replaced."),
     }),
   },
   "DELETE /api/v1/queues/{queue}": {
@@ -220,14 +171,7 @@ export const queueRoutes = defineRoutes("queues", {
     ...usualSafeguards,
     params: queue,
     query: z.object({
-      ifEmpty: queryBoolean
-        .exactOptional()
-        .meta(
-          note(
-            "refuse while documents wait or print there",
-            "refuser tant que des documents y attendent ou s'y impriment",
-          ),
-        ),
+      ifEmpty: queryBoolean.exactOptional().describe("Refuse while documents wait or print there."),
     }),
     answer: done,
   },

@@ -1,27 +1,17 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { time, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
 const days = z.int().min(1).max(36_525);
 
 const retentionFields = {
-  titles: days.meta(note("Titles of printed documents", "titres des documents imprimés")),
-  history: days.meta(note("Names in the history of jobs", "noms dans l'historique des impressions")),
-  log: days.meta(
-    note(
-      "Names in the log and in the audit trail",
-      "noms dans le journal et dans le relevé des modifications",
-    ),
-  ),
-  money: days.meta(note("Names in payments and charges", "noms dans les paiements et les débits")),
-  backups: days.meta(
-    note(
-      "Backups, and data that a restore replaced",
-      "sauvegardes, et données remplacées par une restauration",
-    ),
-  ),
+  titles: days.describe("Titles of printed documents."),
+  history: days.describe("Names in the history of jobs."),
+  log: days.describe("Names in the log and in the audit trail."),
+  money: days.describe("Names in payments and charges."),
+  backups: days.describe("Backups, and data that a restore replaced."),
 };
 
 export const privacyView = z
@@ -29,12 +19,7 @@ export const privacyView = z
     ...retentionFields,
     clear: z
       .object({ rows: z.int(), last: time.exactOptional() })
-      .meta(
-        note(
-          "Lines of the ledger from which no name can be deleted",
-          "écritures des comptes dont aucun nom ne peut être supprimé",
-        ),
-      ),
+      .describe("Lines of the ledger from which no name can be deleted."),
   })
   .meta({ id: "Privacy" });
 export type PrivacyView = z.output<typeof privacyView>;

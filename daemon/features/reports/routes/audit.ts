@@ -1,50 +1,31 @@
 // Routes for auditors: who changed what, and who tried to get in.
 import { z } from "zod";
 import { auditThings } from "#domain/reports/audit-acts.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { count, time } from "#http/schemas/shapes.ts";
 
 export const auditFormats = ["csv", "xlsx"] as const;
 const name = z.string().trim().min(1).max(200);
 
 const filter = {
-  from: z.iso.date().exactOptional().meta(note("First day", "Premier jour")),
-  to: z.iso.date().exactOptional().meta(note("Last day", "Dernier jour")),
-  by: name
-    .exactOptional()
-    .meta(
-      note(
-        "Who did it: a login, `key:NAME`, `api` or `cli`",
-        "L'auteur : un identifiant, `key:NOM`, `api` ou `cli`",
-      ),
-    ),
+  from: z.iso.date().exactOptional().describe("First day."),
+  to: z.iso.date().exactOptional().describe("Last day."),
+  by: name.exactOptional().describe("Who did it: a login, `key:NAME`, `api` or `cli`."),
   search: z.string().max(100).exactOptional(),
 };
 const changeFilter = {
   ...filter,
-  about: name
-    .exactOptional()
-    .meta(note("Login of the person concerned", "Identifiant de la personne concernée")),
+  about: name.exactOptional().describe("Login of the person concerned."),
   thing: z.enum(auditThings).exactOptional(),
   unit: z
     .string()
     .regex(/^(site|group|department|activity):.{1,200}$/)
     .exactOptional()
-    .meta(
-      note(
-        "The unit concerned, such as `department:Physics`",
-        "L'unité concernée, comme `department:Physique`",
-      ),
-    ),
+    .describe("The unit concerned, such as `department:Physics`."),
 };
 const signInFilter = { ...filter, outcome: z.enum(["succeeded", "failed"]).exactOptional() };
 const paging = {
-  before: z.coerce
-    .number()
-    .int()
-    .min(0)
-    .exactOptional()
-    .meta(note("The `next` of the page before", "Le `next` de la page précédente")),
+  before: z.coerce.number().int().min(0).exactOptional().describe("The `next` of the page before."),
   limit: count(1000).default(100),
 };
 const as = z.enum(auditFormats);
@@ -53,19 +34,17 @@ const auditEntry = z
   .object({
     id: z.string(),
     at: time,
-    /** What happened, as a name for programs. */
-    act: z.string(),
-    /** The name under which it was done. Empty if nobody is known, or if the name was erased. */
-    by: z.string(),
-    /** Login of the person concerned, or "". */
-    about: z.string(),
+    act: z.string().describe("What happened, as a name for programs."),
+    by: z
+      .string()
+      .describe("The name under which it was done. Empty if nobody is known, or if the name was erased."),
+    about: z.string().describe('Login of the person concerned, or "".'),
     sentence: z.string(),
-    /** Further facts in the reader's language, such as a value before and after. */
-    details: z.array(z.string()),
-    /** For a sign-in or a try: the client's address. */
-    address: z.string().exactOptional(),
-    /** Marks a failed attempt, a lock or a refusal. */
-    failed: z.literal(true).exactOptional(),
+    details: z
+      .array(z.string())
+      .describe("Further facts in the reader's language, such as a value before and after."),
+    address: z.string().exactOptional().describe("For a sign-in or a try: the client's address."),
+    failed: z.literal(true).exactOptional().describe("Marks a failed attempt, a lock or a refusal."),
   })
   .meta({ id: "AuditEntry" });
 export type AuditEntry = z.output<typeof auditEntry>;

@@ -21,8 +21,7 @@ const settingsView = z
     firstMonth: z.int(),
     siren: z.string(),
     accounts,
-    /** 0 until the settings are first saved. They are then only a proposal. */
-    version,
+    version: version.describe("0 until the settings are first saved. They are then only a proposal."),
     presets: z.record(z.enum(chartNames), accounts),
   })
   .meta({ id: "Bookkeeping" });
@@ -35,19 +34,27 @@ const settingsChange = z.strictObject({
     .max(10)
     .regex(/^[A-Za-z0-9]+$/)
     .exactOptional(),
-  /** The language of the files, which also decides the CSV file's separator and decimal sign. */
-  language: z.enum(["fr", "en"]).exactOptional(),
-  /** The month in which the financial year begins. */
-  firstMonth: z.int().min(1).max(12).exactOptional(),
-  /** Begins the name of a FEC file. May be empty. */
+  language: z
+    .enum(["fr", "en"])
+    .exactOptional()
+    .describe("The language of the files, which also decides the CSV file's separator and decimal sign."),
+  firstMonth: z
+    .int()
+    .min(1)
+    .max(12)
+    .exactOptional()
+    .describe("The month in which the financial year begins."),
   siren: z
     .string()
     .max(16)
     .overwrite((typed) => typed.replace(/\s/g, ""))
     .regex(/^(\d{9})?$/)
-    .exactOptional(),
-  /** Replaces all account numbers that `accounts` does not name. */
-  preset: z.enum(chartNames).exactOptional(),
+    .exactOptional()
+    .describe("Begins the name of a FEC file. May be empty."),
+  preset: z
+    .enum(chartNames)
+    .exactOptional()
+    .describe("Replaces all account numbers that `accounts` does not name."),
   accounts: z.partialRecord(role, accountNumber).exactOptional(),
   version: version.exactOptional(),
 });
@@ -55,27 +62,37 @@ export type BookkeepingChange = z.output<typeof settingsChange>;
 
 const summaryView = z
   .object({
-    /** The number of the month's entries, and the sum of their debits. */
-    entries: z.int(),
+    entries: z.int().describe("The number of the month's entries, and the sum of their debits."),
     total: moneyOut,
-    /** At the month's end: people's own credit that is still owed to them, their free credit, and what they owe. */
-    credit: moneyOut,
+    credit: moneyOut.describe(
+      "At the month's end: people's own credit that is still owed to them, their free credit, and what they owe.",
+    ),
     freeCredit: moneyOut,
     debts: moneyOut,
-    /** The ledger's accounts that this version does not know. Their amounts are posted to the role `unknown`. */
-    unknownAccounts: z.array(z.string()),
-    /** Whether account numbers, journal code or SIREN have changed since. */
-    hasNewerAccounts: z.boolean(),
+    unknownAccounts: z
+      .array(z.string())
+      .describe(
+        "The ledger's accounts that this version does not know. Their amounts are posted to the role `unknown`.",
+      ),
+    hasNewerAccounts: z
+      .boolean()
+      .describe("Whether account numbers, journal code or SIREN have changed since."),
   })
   .meta({ id: "EntriesSummary" });
 export type EntriesSummary = z.output<typeof summaryView>;
 
 const fileChoice = z.strictObject({
   as: z.enum(["csv", "fec"]),
-  /** `year`: the financial year up to the end of this month. */
-  span: z.enum(["month", "year"]).exactOptional(),
-  /** `current`: a copy with today's account numbers, journal code and SIREN instead of those of the closing. */
-  accounts: z.enum(["closing", "current"]).exactOptional(),
+  span: z
+    .enum(["month", "year"])
+    .exactOptional()
+    .describe("`year`: the financial year up to the end of this month."),
+  accounts: z
+    .enum(["closing", "current"])
+    .exactOptional()
+    .describe(
+      "`current`: a copy with today's account numbers, journal code and SIREN instead of those of the closing.",
+    ),
 });
 export type EntriesFileChoice = z.output<typeof fileChoice>;
 

@@ -16,34 +16,32 @@ const statementView = z
     kind: z.enum(budgetKinds),
     name: z.string(),
     title: z.string(),
-    /** The budget's accounting code when the month was closed. */
-    code: z.string().exactOptional(),
-    /** `opening` + `allocated` − `charged` + `refunded` = `closing`. */
-    opening: moneyOut,
-    /** Allocations and refills, less what was taken back. */
-    allocated: moneyOut,
-    /** Includes the charges that were moved to the budget. */
-    charged: moneyOut,
-    /** Includes the charges that were moved to another payer. */
-    refunded: moneyOut,
+    code: z.string().exactOptional().describe("The budget's accounting code when the month was closed."),
+    opening: moneyOut.describe("`opening` + `allocated` − `charged` + `refunded` = `closing`."),
+    allocated: moneyOut.describe("Allocations and refills, less what was taken back."),
+    charged: moneyOut.describe("Includes the charges that were moved to the budget."),
+    refunded: moneyOut.describe("Includes the charges that were moved to another payer."),
     closing: moneyOut,
-    /** The number of its rows that are dated in an earlier month, or that correct a charge of one. */
-    lateRows: z.int(),
+    lateRows: z
+      .int()
+      .describe(
+        "The number of its rows that are dated in an earlier month, or that correct a charge of one.",
+      ),
   })
   .meta({ id: "BudgetStatement" });
 export type BudgetStatementView = z.output<typeof statementView>;
 
 const statementsView = z
   .object({
-    /** Every closed month, the latest first. */
-    months: z.array(month),
-    /** The month to close next. Absent until it has ended. */
-    closable: month.exactOptional(),
-    /** The month of `statements`. Absent if none is closed. */
-    month: month.exactOptional(),
+    months: z.array(month).describe("Every closed month, the latest first."),
+    closable: month.exactOptional().describe("The month to close next. Absent until it has ended."),
+    month: month.exactOptional().describe("The month of `statements`. Absent if none is closed."),
     closedAt: time.exactOptional(),
-    /** The boxes that had not reported when it was closed. Their charges stand in a later statement. */
-    silentBoxes: z.array(z.string()),
+    silentBoxes: z
+      .array(z.string())
+      .describe(
+        "The boxes that had not reported when it was closed. Their charges stand in a later statement.",
+      ),
     statements: z.array(statementView),
   })
   .meta({ id: "BudgetStatements" });

@@ -5,8 +5,7 @@ import { count, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const day = z
   .object({
-    /** The day in the site's time zone, such as `2026-11-26`. */
-    day: z.string(),
+    day: z.string().describe("The day in the site's time zone, such as `2026-11-26`."),
     from: time,
     jobs: z.int(),
     mono: z.int(),
@@ -18,17 +17,17 @@ const day = z
 export type DayView = z.output<typeof day>;
 
 const month = z.object({
-  /** Such as `2026-11`. `length` is its number of days. */
-  month: z.string(),
+  month: z.string().describe("Such as `2026-11`. `length` is its number of days."),
   length: z.int(),
   cost: moneyOut,
   pages: z.int(),
   color: z.int(),
   paidIn: moneyOut,
-  /** The running total of the cost for each day up to today. */
-  costs: z.array(moneyOut),
-  /** The same for each day of that month one year earlier. Absent if that month cost nothing. */
-  costsBefore: z.array(moneyOut).exactOptional(),
+  costs: z.array(moneyOut).describe("The running total of the cost for each day up to today."),
+  costsBefore: z
+    .array(moneyOut)
+    .exactOptional()
+    .describe("The same for each day of that month one year earlier. Absent if that month cost nothing."),
 });
 export type MonthView = z.output<typeof month>;
 

@@ -14,11 +14,9 @@ const reportFileView = z
     name: z.string(),
     title: z.string(),
     at: time,
-    /** Progress, from 0 to 1. */
-    part: z.number(),
+    part: z.number().describe("Progress, from 0 to 1."),
     isReady: z.boolean(),
-    /** The error message, if the file could not be generated. */
-    sentence: z.string().exactOptional(),
+    sentence: z.string().exactOptional().describe("The error message, if the file could not be generated."),
   })
   .meta({ id: "ReportFile" });
 export type ReportFileView = z.output<typeof reportFileView>;

@@ -8,12 +8,17 @@ import { done } from "#http/schemas/shapes.ts";
 const maxRecipients = 50;
 
 const params = z.object({ mail: z.string().max(100) });
-/** A mail address, or a role, which stands for all users with that role. */
-const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
+const recipient = z
+  .union([z.email().max(254), z.enum(mailedRoles)])
+  .describe("A mail address, or a role, which stands for all users with that role.");
 const fields = {
   report: z.enum(mailedReports),
-  /** For meter readings: the only device to report. */
-  printer: z.string().min(1).max(200).exactOptional(),
+  printer: z
+    .string()
+    .min(1)
+    .max(200)
+    .exactOptional()
+    .describe("For meter readings: the only device to report."),
   span: z.enum(mailSpans),
   as: z.enum(reportFormats),
   to: z.array(recipient).max(maxRecipients),
@@ -23,10 +28,8 @@ const reportMail = z
   .object({
     id: z.string(),
     ...fields,
-    /** Also send each head of a department the report for that department. */
-    heads: z.boolean(),
-    /** First day of the last period that was mailed. */
-    sent: z.iso.date(),
+    heads: z.boolean().describe("Also send each head of a department the report for that department."),
+    sent: z.iso.date().describe("First day of the last period that was mailed."),
   })
   .meta({ id: "ReportMail" });
 export type ReportMailView = z.output<typeof reportMail>;

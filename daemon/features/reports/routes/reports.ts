@@ -11,66 +11,90 @@ export type { ReportName } from "#domain/reports/report.ts";
 const params = z.object({ report: z.enum(reportNames) });
 const name = z.string().max(200);
 export const reportQuery = {
-  /**
-   * First and last day, inclusive. If absent, the report's default period applies, such as this month up to
-   * today.
-   */
-  from: z.iso.date().exactOptional(),
+  from: z.iso
+    .date()
+    .exactOptional()
+    .describe(
+      "First and last day, inclusive. If absent, the report's default period applies, such as this month up to today.",
+    ),
   to: z.iso.date().exactOptional(),
   department: name.exactOptional(),
-  /** Login of the user to report on. */
-  user: name.exactOptional(),
+  user: name.exactOptional().describe("Login of the user to report on."),
   printer: name.exactOptional(),
   activity: name.exactOptional(),
   group: name.exactOptional(),
-  /** Name of a box, for reports about printers and boxes. */
-  box: name.exactOptional(),
-  /** Lists only the alerts with this cause. */
-  cause: z.enum(alertCauses).exactOptional(),
-  /** What to group the jobs by, in reports that offer a choice. */
-  by: z.enum(reportKeys).exactOptional(),
-  /** Threshold for the report of rarely used printers: printers with fewer pages are listed. */
-  below: z.coerce.number().int().min(1).max(1_000_000_000).exactOptional(),
-  /**
-   * Maximum number of rows. The rows with the most pages are listed and the rest are summed up in one row. If
-   * absent, all are listed.
-   */
-  limit: z.coerce.number().int().min(1).max(1_000_000).exactOptional(),
-  /**
-   * The number of the last ledger row to include. Every box whose ledger has reached that row returns an
-   * identical report.
-   */
-  upTo: z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER).exactOptional(),
+  box: name.exactOptional().describe("Name of a box, for reports about printers and boxes."),
+  cause: z.enum(alertCauses).exactOptional().describe("Lists only the alerts with this cause."),
+  by: z
+    .enum(reportKeys)
+    .exactOptional()
+    .describe("What to group the jobs by, in reports that offer a choice."),
+  below: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(1_000_000_000)
+    .exactOptional()
+    .describe("Threshold for the report of rarely used printers: printers with fewer pages are listed."),
+  limit: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .exactOptional()
+    .describe(
+      "Maximum number of rows. The rows with the most pages are listed and the rest are summed up in one row. If absent, all are listed.",
+    ),
+  upTo: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(Number.MAX_SAFE_INTEGER)
+    .exactOptional()
+    .describe(
+      "The number of the last ledger row to include. Every box whose ledger has reached that row returns an identical report.",
+    ),
 };
 
 const row = z.object({
-  /** The value that this row groups jobs by, such as a login. Empty for jobs that have no such value. */
-  key: z.string(),
-  /** Marks the row that sums up everything not listed separately. */
-  isRest: z.literal(true).exactOptional(),
+  key: z
+    .string()
+    .describe(
+      "The value that this row groups jobs by, such as a login. Empty for jobs that have no such value.",
+    ),
+  isRest: z
+    .literal(true)
+    .exactOptional()
+    .describe("Marks the row that sums up everything not listed separately."),
   name: z.string(),
   values: z.array(z.number().nullable()),
-  /** The cells of the text columns that follow the values. */
-  texts: z.array(z.string()).exactOptional(),
-  /** The day when the row's budget will run out at its current rate. Only the cost report has it. */
-  runsOut: z.iso.date().exactOptional(),
+  texts: z
+    .array(z.string())
+    .exactOptional()
+    .describe("The cells of the text columns that follow the values."),
+  runsOut: z.iso
+    .date()
+    .exactOptional()
+    .describe("The day when the row's budget will run out at its current rate. Only the cost report has it."),
 });
 
-/** `cost` is what was charged plus offered pages at list price, less refunds. */
-const measures = z.object({ cost: z.int(), pages: z.int(), saved: z.int(), savedSheets: z.int() });
+const measures = z
+  .object({ cost: z.int(), pages: z.int(), saved: z.int(), savedSheets: z.int() })
+  .describe("`cost` is what was charged plus offered pages at list price, less refunds.");
 export type Measures = z.output<typeof measures>;
-/** `before` covers the same days one year earlier, and is absent if the ledger began later. */
-const compared = z.object({ now: measures, before: measures.exactOptional() });
+const compared = z
+  .object({ now: measures, before: measures.exactOptional() })
+  .describe("`before` covers the same days one year earlier, and is absent if the ledger began later.");
 const trend = z.object({
   period: compared,
-  /** The school or calendar year in which the period ends, up to today. */
-  year: compared.extend({ from: z.iso.date(), to: z.iso.date(), forecast: measures.exactOptional() }),
+  year: compared
+    .extend({ from: z.iso.date(), to: z.iso.date(), forecast: measures.exactOptional() })
+    .describe("The school or calendar year in which the period ends, up to today."),
   months: z.array(
     z.object({
       month: z.string(),
       finished: measures.exactOptional(),
-      /** The current month's totals so far. */
-      soFar: measures.exactOptional(),
+      soFar: measures.exactOptional().describe("The current month's totals so far."),
       before: measures.exactOptional(),
       forecast: measures.exactOptional(),
     }),
@@ -80,16 +104,21 @@ export type CostTrend = z.output<typeof trend>;
 
 const column = z.object({
   head: z.string(),
-  /** Names a column of figures in any language. Only the reports on jobs and costs have it. */
-  key: z.string().exactOptional(),
+  key: z
+    .string()
+    .exactOptional()
+    .describe("Names a column of figures in any language. Only the reports on jobs and costs have it."),
   kind: z.enum(["text", "count", "decimal", "percent", "money", "date", "time"]),
-  /**
-   * For a column of savings: the kind of saving that it counts, such as printing in black instead of colour,
-   * or two-sided.
-   */
-  saved: z.enum(savingFilters).exactOptional(),
-  /** For a column of alerts: the cause of the alerts that it counts. */
-  cause: z.enum(alertCauses).exactOptional(),
+  saved: z
+    .enum(savingFilters)
+    .exactOptional()
+    .describe(
+      "For a column of savings: the kind of saving that it counts, such as printing in black instead of colour, or two-sided.",
+    ),
+  cause: z
+    .enum(alertCauses)
+    .exactOptional()
+    .describe("For a column of alerts: the cause of the alerts that it counts."),
 });
 
 export const reportView = z
@@ -98,28 +127,23 @@ export const reportView = z
     site: z.string(),
     from: z.iso.date(),
     to: z.iso.date(),
-    /** What each row stands for. */
-    by: z.enum([...reportKeys, "device", "alert", "meter", "transaction", "entry", "payment"]),
-    /**
-     * The columns. Money is in ten-thousandths of the currency unit, percentages are fractions of 1, and
-     * dates and times are in ms since 1970.
-     */
-    columns: z.array(column),
+    by: z
+      .enum([...reportKeys, "device", "alert", "meter", "transaction", "entry", "payment"])
+      .describe("What each row stands for."),
+    columns: z
+      .array(column)
+      .describe(
+        "The columns. Money is in ten-thousandths of the currency unit, percentages are fractions of 1, and dates and times are in ms since 1970.",
+      ),
     rows: z.array(row),
-    /** Number of rows left out because of `limit`. */
-    left: z.int().exactOptional(),
+    left: z.int().exactOptional().describe("Number of rows left out because of `limit`."),
     total: row,
-    /** Indexes of the values that are stacked in each row's bar chart. */
-    bars: z.array(z.int()),
-    /** Sentences below the table. */
-    notes: z.array(z.string()),
-    /** The time zone of its days. */
-    zone: z.string(),
+    bars: z.array(z.int()).describe("Indexes of the values that are stacked in each row's bar chart."),
+    notes: z.array(z.string()).describe("Sentences below the table."),
+    zone: z.string().describe("The time zone of its days."),
     currency: z.string(),
-    /** The number of the last ledger row that the report covers. */
-    upTo: z.int(),
-    /** Only the cost report has a trend. */
-    trend: trend.exactOptional(),
+    upTo: z.int().describe("The number of the last ledger row that the report covers."),
+    trend: trend.exactOptional().describe("Only the cost report has a trend."),
   })
   .meta({ id: "Report" });
 export type ReportView = z.output<typeof reportView>;

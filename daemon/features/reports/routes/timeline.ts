@@ -20,18 +20,22 @@ export const timelineRoutes = defineRoutes("people", {
       to: nonNegativeInt.exactOptional(),
       state: timelineState.exactOptional(),
       printer: printerName.exactOptional(),
-      /** Paging cursor: the `next` value of the previous page. */
-      before: nonNegativeInt.exactOptional(),
+      before: nonNegativeInt
+        .exactOptional()
+        .describe("Paging cursor: the `next` value of the previous page."),
       limit: count(200).default(50),
-      /** Lists only this many of the jobs that wait or print now, the newest ones. */
-      live: count(1_000).exactOptional(),
+      live: count(1_000)
+        .exactOptional()
+        .describe("Lists only this many of the jobs that wait or print now, the newest ones."),
     }),
     answer: z.object({
       login: z.string(),
       name: z.string(),
       entries: z.array(timelineEntry),
-      /** How many jobs that wait or print now were left out because of `live`. */
-      moreLive: z.int().exactOptional(),
+      moreLive: z
+        .int()
+        .exactOptional()
+        .describe("How many jobs that wait or print now were left out because of `live`."),
       next: z.int().exactOptional(),
     }),
   },

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { maxClosures, maxTerms } from "#domain/boxes/place-calendar.ts";
 import { holidayRegions } from "#domain/closures.ts";
-import { note } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
 
 const day = z.string().max(10);
@@ -11,27 +10,13 @@ const unitName = z.string().trim().min(1).max(100);
 const maxHours = 140;
 
 const publicFields = {
-  yearStarts: day.meta(
-    note("The first day of the year, as MM-DD", "Le premier jour de l'année, sous la forme MM-JJ"),
-  ),
-  terms: z
-    .array(day)
-    .min(1)
-    .max(maxTerms)
-    .readonly()
-    .meta(
-      note("The first day of each term, as MM-DD", "Le premier jour de chaque période, sous la forme MM-JJ"),
-    ),
+  yearStarts: day.describe("The first day of the year, as MM-DD."),
+  terms: z.array(day).min(1).max(maxTerms).readonly().describe("The first day of each term, as MM-DD."),
   closures: z
     .array(z.strictObject({ from: day, to: day }))
     .max(maxClosures)
     .readonly()
-    .meta(
-      note(
-        "First and last days: dates, or MM-DD for every year",
-        "Premier et dernier jours, en dates ou en MM-JJ pour chaque année",
-      ),
-    ),
+    .describe("First and last days: dates, or MM-DD for every year."),
   holidays: z.enum(holidayRegions),
   hours: z
     .array(hours.extend({ site: unitName.exactOptional() }))
@@ -39,17 +24,19 @@ const publicFields = {
     .readonly(),
 };
 
-/** Who may print and copy while the place is closed: everybody, or these groups. */
-export const whenClosed = z.union([z.literal("everybody"), z.array(unitName).max(20).readonly()]);
+export const whenClosed = z
+  .union([z.literal("everybody"), z.array(unitName).max(20).readonly()])
+  .describe("Who may print and copy while the place is closed: everybody, or these groups.");
 
 const dates = z.array(day).readonly().exactOptional();
 
 export const calendarView = z.object({
   ...publicFields,
-  /** Absent until the place has listed them. */
-  closures: publicFields.closures.exactOptional(),
-  /** The dates on which periods begin around a change of calendar. */
-  fixedStarts: z.object({ term: dates, year: dates }).exactOptional(),
+  closures: publicFields.closures.exactOptional().describe("Absent until the place has listed them."),
+  fixedStarts: z
+    .object({ term: dates, year: dates })
+    .exactOptional()
+    .describe("The dates on which periods begin around a change of calendar."),
 });
 export type CalendarView = z.output<typeof calendarView>;
 

@@ -19,34 +19,45 @@ const line = z
   )
   .max(maxEstablishmentNameLength);
 
-/** The first is the default. */
-const offeredLanguages = z.array(z.enum(allLanguages)).min(1).max(allLanguages.length);
+const offeredLanguages = z
+  .array(z.enum(allLanguages))
+  .min(1)
+  .max(allLanguages.length)
+  .describe("The first is the default.");
 
 const usage = {
-  /** An ISO 3166 code. Spelling, dates and numbers follow it. */
-  region: z.enum(regions).exactOptional(),
-  /** The usual paper. A change of region resets it. */
-  paper: z.enum(officePapers).exactOptional(),
-  /** The establishment pays for every page. Credit and budgets stay as they are. */
-  chargesNothing: z.boolean().exactOptional(),
+  region: z
+    .enum(regions)
+    .exactOptional()
+    .describe("An ISO 3166 code. Spelling, dates and numbers follow it."),
+  paper: z.enum(officePapers).exactOptional().describe("The usual paper. A change of region resets it."),
+  chargesNothing: z
+    .boolean()
+    .exactOptional()
+    .describe("The establishment pays for every page. Credit and budgets stay as they are."),
 };
 
 const establishmentView = z
   .object({
-    /** Absent until an administrator has set it. */
-    name: z.string().exactOptional(),
+    name: z.string().exactOptional().describe("Absent until an administrator has set it."),
     subtitle: z.string().exactOptional(),
-    /** `url` changes whenever the picture does. */
-    logo: z.object({ url: z.string(), width: z.int(), height: z.int() }).exactOptional(),
+    logo: z
+      .object({ url: z.string(), width: z.int(), height: z.int() })
+      .exactOptional()
+      .describe("`url` changes whenever the picture does."),
     publicAddress: z.string().exactOptional(),
     streetAddress: z.string().exactOptional(),
     kind: z.enum(placeKinds),
-    /** The kind whose words the place uses. */
-    vocabulary: z.enum(placeKinds),
-    /** The tabs that are switched on besides those of the kind. Absent until a kind is chosen: none is hidden. */
-    tabs: z.array(z.enum(tabTopics)).exactOptional(),
-    /** Absent until the place has chosen: every language is offered. */
-    languages: offeredLanguages.exactOptional(),
+    vocabulary: z.enum(placeKinds).describe("The kind whose words the place uses."),
+    tabs: z
+      .array(z.enum(tabTopics))
+      .exactOptional()
+      .describe(
+        "The tabs that are switched on besides those of the kind. Absent until a kind is chosen: none is hidden.",
+      ),
+    languages: offeredLanguages
+      .exactOptional()
+      .describe("Absent until the place has chosen: every language is offered."),
     ...usage,
     ...calendarView.shape,
     version,
@@ -58,15 +69,19 @@ const establishmentChange = z.strictObject({
   name: line.min(1).exactOptional(),
   subtitle: line.exactOptional(),
   logo: z.base64().nullable().exactOptional(),
-  /** The origin of all links. An empty text removes it. */
-  publicAddress: z.string().trim().max(200).exactOptional(),
+  publicAddress: z
+    .string()
+    .trim()
+    .max(200)
+    .exactOptional()
+    .describe("The origin of all links. An empty text removes it."),
   streetAddress: line.exactOptional(),
-  /** Replaces all networks. */
-  networks: placeNetworks.exactOptional(),
-  /** The first choice on an empty box also presets the calendar, and printing without an account. */
-  kind: z.enum(placeKinds).exactOptional(),
-  /** False keeps even that first choice to words and tabs. */
-  presets: z.boolean().exactOptional(),
+  networks: placeNetworks.exactOptional().describe("Replaces all networks."),
+  kind: z
+    .enum(placeKinds)
+    .exactOptional()
+    .describe("The first choice on an empty box also presets the calendar, and printing without an account."),
+  presets: z.boolean().exactOptional().describe("False keeps even that first choice to words and tabs."),
   vocabulary: z.enum(placeKinds).exactOptional(),
   tabs: z.array(z.enum(tabTopics)).max(tabTopics.length).exactOptional(),
   languages: offeredLanguages.exactOptional(),

@@ -8,10 +8,10 @@ const placeView = z
     language: z.enum(["fr", "en"]),
     currency: z.string(),
     zone: z.string(),
-    /** The currency can no longer change, because money has already been booked in it. */
-    currencyFixed: z.boolean(),
-    /** It is set with the establishment, whose own view is public. */
-    whenClosed,
+    currencyFixed: z
+      .boolean()
+      .describe("The currency can no longer change, because money has already been booked in it."),
+    whenClosed: whenClosed.describe("It is set with the establishment, whose own view is public."),
   })
   .meta({ id: "Place" });
 export type LocaleView = z.output<typeof placeView>;

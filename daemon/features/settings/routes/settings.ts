@@ -7,51 +7,58 @@ import { byName, maxSettingsBodyBytes, time } from "#http/schemas/shapes.ts";
 /** Length limit of a value, enough for the longest list of terminals. */
 const maxValueLength = 500_000;
 
-/** A box's name or id. */
-const box = z.string().min(1).max(100).exactOptional();
+const box = z.string().min(1).max(100).exactOptional().describe("A box's name or id.");
 
 export const settingView = z
   .object({
     name: z.string(),
-    /** The setting's section. This, `label`, `what` and `mustBe` are in the reader's language. */
-    section: z.string(),
+    section: z
+      .string()
+      .describe("The setting's section. This, `label`, `what` and `mustBe` are in the reader's language."),
     label: z.string(),
     what: z.string(),
     mustBe: z.string(),
     example: z.string(),
     kind: z.enum(["text", "name", "whole", "size", "duration", "choice", "yes", "address", "list"]),
     options: z.array(z.string()).exactOptional(),
-    /** Display labels of `options`, in the same order. */
-    optionLabels: z.array(z.string()).exactOptional(),
-    /**
-     * The setting's position, from 0, in the list of commonly changed settings. Absent if it is not in that
-     * list.
-     */
-    usual: z.int().exactOptional(),
-    /** The default as a person would type it, or "" if there is none. */
-    default: z.string(),
-    /** The value that applies from the next start, or "" if there is none. A secret's value is never sent. */
-    value: z.string(),
+    optionLabels: z
+      .array(z.string())
+      .exactOptional()
+      .describe("Display labels of `options`, in the same order."),
+    usual: z
+      .int()
+      .exactOptional()
+      .describe(
+        "The setting's position, from 0, in the list of commonly changed settings. Absent if it is not in that list.",
+      ),
+    default: z.string().describe('The default as a person would type it, or "" if there is none.'),
+    value: z
+      .string()
+      .describe(
+        'The value that applies from the next start, or "" if there is none. A secret\'s value is never sent.',
+      ),
     secret: z.boolean(),
-    /** Whose the setting is. A local one can be read and changed only at its own box. */
-    scope: z.enum(["site", "box", "local"]),
-    /**
-     * Where the value comes from. `box` means that it was saved, at whichever box. `cluster` means that it must
-     * be changed on a voting box until the upgrade is complete.
-     */
-    source: z.enum(["default", "box", "file", "flag", "cluster"]),
-    /**
-     * The configuration file or command-line flag that sets this value, if any. The API cannot change such a
-     * value.
-     */
-    where: z.string().exactOptional(),
-    /**
-     * Present if this box has its own value of a site setting. It is `in-force` here, or `unused` for the time zone
-     * and the messages to people, where only the site's value counts.
-     */
-    override: z.enum(["in-force", "unused"]).exactOptional(),
-    /** The setting was changed, and takes effect at the next restart. */
-    waits: z.boolean(),
+    scope: z
+      .enum(["site", "box", "local"])
+      .describe("Whose the setting is. A local one can be read and changed only at its own box."),
+    source: z
+      .enum(["default", "box", "file", "flag", "cluster"])
+      .describe(
+        "Where the value comes from. `box` means that it was saved, at whichever box. `cluster` means that it must be changed on a voting box until the upgrade is complete.",
+      ),
+    where: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The configuration file or command-line flag that sets this value, if any. The API cannot change such a value.",
+      ),
+    override: z
+      .enum(["in-force", "unused"])
+      .exactOptional()
+      .describe(
+        "Present if this box has its own value of a site setting. It is `in-force` here, or `unused` for the time zone and the messages to people, where only the site's value counts.",
+      ),
+    waits: z.boolean().describe("The setting was changed, and takes effect at the next restart."),
     changed: z.object({ at: time, by: z.string(), byName }).exactOptional(),
   })
   .meta({ id: "Setting" });
@@ -59,26 +66,27 @@ export type SettingView = z.output<typeof settingView>;
 
 const settingsView = z
   .object({
-    /** Increases with every change of the settings. */
-    revision: z.int(),
-    /** Some changed settings take effect only at the next restart. */
-    waits: z.boolean(),
-    /** When the box started. A client detects a restart by a change of this value. */
-    startedAt: time,
+    revision: z.int().describe("Increases with every change of the settings."),
+    waits: z.boolean().describe("Some changed settings take effect only at the next restart."),
+    startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
     settings: z.array(settingView),
-    /** The boxes whose settings can be changed here. */
-    boxes: z.array(z.object({ id: z.string(), name: z.string(), here: z.boolean() })),
-    /** The site's settings of which a box has another value: in its file, or saved for that box only. */
-    differences: z.array(
-      z.object({
-        setting: z.string(),
-        box: z.string(),
-        boxName: z.string(),
-        value: z.string(),
-        siteValue: z.string(),
-        where: z.string().exactOptional(),
-      }),
-    ),
+    boxes: z
+      .array(z.object({ id: z.string(), name: z.string(), here: z.boolean() }))
+      .describe("The boxes whose settings can be changed here."),
+    differences: z
+      .array(
+        z.object({
+          setting: z.string(),
+          box: z.string(),
+          boxName: z.string(),
+          value: z.string(),
+          siteValue: z.string(),
+          where: z.string().exactOptional(),
+        }),
+      )
+      .describe(
+        "The site's settings of which a box has another value: in its file, or saved for that box only.",
+      ),
   })
   .meta({ id: "Settings" });
 export type SettingsView = z.output<typeof settingsView>;
@@ -106,13 +114,14 @@ export const settingsRoutes = defineRoutes("settings", {
     repeat: "runs-again",
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
-      /**
-       * The revision of the settings that the client last read. The request is refused if it changes a
-       * setting that someone else has changed since then.
-       */
-      since: z.int().min(0).exactOptional(),
-      /** The box whose own settings are meant, if not the one that answers. */
-      box,
+      since: z
+        .int()
+        .min(0)
+        .exactOptional()
+        .describe(
+          "The revision of the settings that the client last read. The request is refused if it changes a setting that someone else has changed since then.",
+        ),
+      box: box.describe("The box whose own settings are meant, if not the one that answers."),
       values: z.record(z.string().max(100), z.string().max(maxValueLength).nullable()),
     }),
     answer: settingsView,

@@ -1,32 +1,15 @@
 // Routes by which an administrator sees what failed attempts have locked, and lifts the locks.
 import { z } from "zod";
 import { lockKinds } from "#domain/access/sign-in-lockout.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, typedLogin } from "#http/schemas/shapes.ts";
 
 const lockView = z
   .object({
     kind: z.enum(lockKinds),
-    name: z
-      .string()
-      .meta(
-        note(
-          "a login, or a terminal, box, scanner or address",
-          "un identifiant, ou un terminal, un boîtier, un scanner ou une adresse",
-        ),
-      ),
-    person: z
-      .string()
-      .exactOptional()
-      .meta(
-        note(
-          "the user's name, if the lock is a user's",
-          "le nom de la personne, si le blocage en concerne une",
-        ),
-      ),
-    until: z
-      .int()
-      .meta(note("when the lockout expires, in ms since 1970", "fin du blocage, en ms depuis 1970")),
+    name: z.string().describe("A login, or a terminal, box, scanner or address."),
+    person: z.string().exactOptional().describe("The user's name, if the lock is a user's."),
+    until: z.int().describe("When the lockout expires, in ms since 1970."),
   })
   .meta({ id: "Lock" });
 export type LockView = z.output<typeof lockView>;

@@ -12,21 +12,23 @@ const bytes = (maxLength: number) =>
 export const credentialId = bytes(1_364);
 const credentials = z.array(z.object({ type: z.literal("public-key"), id: z.string() }));
 
-/** A new passkey, from `navigator.credentials.create`. */
-export const attestation = z.strictObject({
-  id: credentialId,
-  clientDataJSON: bytes(2_048),
-  attestationObject: bytes(8_192),
-});
+export const attestation = z
+  .strictObject({
+    id: credentialId,
+    clientDataJSON: bytes(2_048),
+    attestationObject: bytes(8_192),
+  })
+  .describe("A new passkey, from `navigator.credentials.create`.");
 export type Attestation = z.output<typeof attestation>;
 
-/** A passkey's signature, from `navigator.credentials.get`. */
-export const assertion = z.strictObject({
-  id: credentialId,
-  clientDataJSON: bytes(2_048),
-  authenticatorData: bytes(2_048),
-  signature: bytes(2_048),
-});
+export const assertion = z
+  .strictObject({
+    id: credentialId,
+    clientDataJSON: bytes(2_048),
+    authenticatorData: bytes(2_048),
+    signature: bytes(2_048),
+  })
+  .describe("A passkey's signature, from `navigator.credentials.get`.");
 export type Assertion = z.output<typeof assertion>;
 
 export const creationOptions = z.object({
@@ -54,18 +56,17 @@ export const requestOptions = z.object({
 export type RequestOptions = z.output<typeof requestOptions>;
 
 export const passkeyList = z.object({
-  /** Whether passkeys work at the address that the browser has opened. */
-  available: z.boolean(),
-  /** An address at which they work. Absent if the box has no domain name. */
-  address: z.string().exactOptional(),
+  available: z.boolean().describe("Whether passkeys work at the address that the browser has opened."),
+  address: z
+    .string()
+    .exactOptional()
+    .describe("An address at which they work. Absent if the box has no domain name."),
   passkeys: z.array(
     z.object({
       id: z.string(),
       name: z.string(),
-      /** The host name that the passkey was made for. */
-      host: z.string(),
-      /** Whether it works at the address that the browser has opened. */
-      usable: z.boolean(),
+      host: z.string().describe("The host name that the passkey was made for."),
+      usable: z.boolean().describe("Whether it works at the address that the browser has opened."),
       addedAt: z.number(),
       usedAt: z.number().exactOptional(),
     }),

@@ -23,8 +23,9 @@ export const passkeyRoutes = defineRoutes("me", {
   "GET /api/v1/me/passkeys": {
     summary: { en: "My passkeys", fr: "Mes clés d'accès" },
     ...own,
-    /** The origin of the page that asks, since browsers send no Origin header with a GET. */
-    query: z.object({ origin: z.string().max(300).exactOptional() }),
+    query: z
+      .object({ origin: z.string().max(300).exactOptional() })
+      .describe("The origin of the page that asks, since browsers send no Origin header with a GET."),
     answer: passkeyList,
   },
   "POST /api/v1/me/passkeys/challenge": {

@@ -7,8 +7,8 @@ import { factorCode } from "./session.ts";
 const secondFactorView = z
   .object({
     on: z.boolean(),
-    /** Whether an authenticator app is set up. */ app: z.boolean(),
-    /** Recovery codes that are left. */ recovery: z.int(),
+    app: z.boolean().describe("Whether an authenticator app is set up."),
+    recovery: z.int().describe("Recovery codes that are left."),
     needed: z.boolean(),
   })
   .meta({ id: "SecondFactor" });

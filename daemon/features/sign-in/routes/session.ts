@@ -1,7 +1,7 @@
 // Routes by which a browser signs in and out.
 import { z } from "zod";
 import { permissions } from "#domain/access/role-permissions.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, typedLogin } from "#http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";
 
@@ -10,34 +10,59 @@ export const sessionView = z
     login: z.string(),
     name: z.string(),
     roles: z.array(z.string()),
-    /** True if the user cannot use their role or manage their budget until they set up a second factor. */
-    needsSecondFactor: z.literal(true).exactOptional(),
-    /** The user has a second factor or heads a budget, so the portal shows its set-up even without a role. */
-    offersSecondFactor: z.literal(true).exactOptional(),
-    /** The user's roles are withheld until an administrator sets their password anew. */
-    needsNewPassword: z.literal(true).exactOptional(),
-    /** The user has signed in with a slip or a link. Nothing else works before `PUT /api/v1/me/password`. */
-    mustChangePassword: z.literal(true).exactOptional(),
-    /** The user's administrative permissions, which decide the pages that the console shows. */
-    permissions: z.array(z.enum(permissions)),
-    /** The sites and departments to which the user's roles are limited. */
-    scope: z.object({ sites: z.array(z.string()), departments: z.array(z.string()) }).exactOptional(),
-    /** The user is a visitor without an account, and is shown the visitors' page. */
-    visit: z.literal(true).exactOptional(),
-    /** The user's language. If absent, the page keeps its current language. */
-    language: z.string().exactOptional(),
-    /** CSRF token. Send it in the `quoin-csrf` header of every request that changes data. */
-    csrf: z.string(),
+    needsSecondFactor: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "True if the user cannot use their role or manage their budget until they set up a second factor.",
+      ),
+    offersSecondFactor: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The user has a second factor or heads a budget, so the portal shows its set-up even without a role.",
+      ),
+    needsNewPassword: z
+      .literal(true)
+      .exactOptional()
+      .describe("The user's roles are withheld until an administrator sets their password anew."),
+    mustChangePassword: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "The user has signed in with a slip or a link. Nothing else works before `PUT /api/v1/me/password`.",
+      ),
+    permissions: z
+      .array(z.enum(permissions))
+      .describe("The user's administrative permissions, which decide the pages that the console shows."),
+    scope: z
+      .object({ sites: z.array(z.string()), departments: z.array(z.string()) })
+      .exactOptional()
+      .describe("The sites and departments to which the user's roles are limited."),
+    visit: z
+      .literal(true)
+      .exactOptional()
+      .describe("The user is a visitor without an account, and is shown the visitors' page."),
+    language: z
+      .string()
+      .exactOptional()
+      .describe("The user's language. If absent, the page keeps its current language."),
+    csrf: z
+      .string()
+      .describe("CSRF token. Send it in the `quoin-csrf` header of every request that changes data."),
     currency: z.string(),
-    /** The site's time zone. */
-    zone: z.string(),
-    /** Display titles of the printers, keyed by printer name. */
-    printerTitles: z.record(z.string(), z.string()),
+    zone: z.string().describe("The site's time zone."),
+    printerTitles: z
+      .record(z.string(), z.string())
+      .describe("Display titles of the printers, keyed by printer name."),
   })
   .meta({ id: "Session" });
 export type SessionView = z.output<typeof sessionView>;
-/** A code from an authenticator app, or a recovery code. */
-export const factorCode = z.string().trim().max(40);
+export const factorCode = z
+  .string()
+  .trim()
+  .max(40)
+  .describe("A code from an authenticator app, or a recovery code.");
 
 export const sessionRoutes = defineRoutes("session", {
   "POST /api/v1/session": {
@@ -52,8 +77,11 @@ export const sessionRoutes = defineRoutes("session", {
       login: typedLogin,
       password: z.string().min(1).max(256),
       code: factorCode.exactOptional(),
-      /** Answers the options that the refusal `second-factor-needed` has as JSON in `with.passkey`. */
-      passkey: assertion.exactOptional(),
+      passkey: assertion
+        .exactOptional()
+        .describe(
+          "Answers the options that the refusal `second-factor-needed` has as JSON in `with.passkey`.",
+        ),
     }),
     answer: sessionView,
   },
@@ -65,12 +93,13 @@ export const sessionRoutes = defineRoutes("session", {
     who: "anyone",
     permission: "none",
     ...usualSafeguards,
-    /** `proof` comes from the fragment of the URL that the browser was redirected back to. */
-    body: z.strictObject({
-      proof: z.string().min(1).max(100),
-      code: factorCode.exactOptional(),
-      passkey: assertion.exactOptional(),
-    }),
+    body: z
+      .strictObject({
+        proof: z.string().min(1).max(100),
+        code: factorCode.exactOptional(),
+        passkey: assertion.exactOptional(),
+      })
+      .describe("`proof` comes from the fragment of the URL that the browser was redirected back to."),
     answer: sessionView,
   },
   "POST /api/v1/session/link": {
@@ -81,12 +110,13 @@ export const sessionRoutes = defineRoutes("session", {
     who: "anyone",
     permission: "none",
     ...usualSafeguards,
-    /** `link` is the part of the address behind its `#`. */
-    body: z.strictObject({
-      link: z.string().max(200),
-      code: factorCode.exactOptional(),
-      passkey: assertion.exactOptional(),
-    }),
+    body: z
+      .strictObject({
+        link: z.string().max(200),
+        code: factorCode.exactOptional(),
+        passkey: assertion.exactOptional(),
+      })
+      .describe("`link` is the part of the address behind its `#`."),
     answer: sessionView,
   },
   "POST /api/v1/session/proof": {
@@ -124,15 +154,7 @@ export const sessionRoutes = defineRoutes("session", {
     permission: "none",
     answer: z.object({
       services: z.array(z.object({ name: z.string(), title: z.string() })),
-      libraryCards: z
-        .literal(true)
-        .exactOptional()
-        .meta(
-          note(
-            "set if patrons sign in with barcode and PIN",
-            "présent si les lecteurs se connectent par code-barres et PIN",
-          ),
-        ),
+      libraryCards: z.literal(true).exactOptional().describe("Set if patrons sign in with barcode and PIN."),
     }),
   },
   "GET /api/v1/session": {
@@ -148,7 +170,8 @@ export const sessionRoutes = defineRoutes("session", {
     permission: "account-or-visit",
     admitsSlip: true,
     ...usualSafeguards,
-    /** `next` is the URL to open in order to sign out at the sign-in service as well. */
-    answer: done.extend({ next: z.string().exactOptional() }),
+    answer: done
+      .extend({ next: z.string().exactOptional() })
+      .describe("`next` is the URL to open in order to sign out at the sign-in service as well."),
   },
 });

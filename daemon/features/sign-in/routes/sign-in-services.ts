@@ -22,20 +22,25 @@ const editableFields = {
   issuer: optionalText(1024),
   certificate: optionalText(20_000),
   signOut: optionalText(1024),
-  /** SAML: whether the box signs its requests. A new service does. */
-  signsRequests: z.boolean().exactOptional(),
-  /** SAML: the address of the provider's metadata, or of a federation's list, in which `issuer` chooses. */
-  metadataAddress: optionalText(1024),
-  /** SAML: the certificate with which that metadata must be signed. A list needs one. */
-  metadataCertificate: optionalText(20_000),
+  signsRequests: z
+    .boolean()
+    .exactOptional()
+    .describe("SAML: whether the box signs its requests. A new service does."),
+  metadataAddress: optionalText(1024).describe(
+    "SAML: the address of the provider's metadata, or of a federation's list, in which `issuer` chooses.",
+  ),
+  metadataCertificate: optionalText(20_000).describe(
+    "SAML: the certificate with which that metadata must be signed. A list needs one.",
+  ),
   attribute: optionalText(256),
   groupsAttribute: optionalText(256),
   departmentAttribute: optionalText(256),
   finds: z.enum(matchedFields).exactOptional(),
   domain: optionalText(253),
-  /** Whether people of other domains and tenants are refused. A new domain turns this on. */
-  fenced: z.boolean().exactOptional(),
-  /** Domains whose people are let in as well. */
+  fenced: z
+    .boolean()
+    .exactOptional()
+    .describe("Whether people of other domains and tenants are refused. A new domain turns this on."),
   otherDomains: z
     .array(
       z
@@ -45,11 +50,14 @@ const editableFields = {
         .regex(/^[^\s@,]+$/),
     )
     .max(50)
-    .exactOptional(),
+    .exactOptional()
+    .describe("Domains whose people are let in as well."),
   addsPeople: z.boolean().exactOptional(),
   offered: z.boolean().exactOptional(),
-  /** Whether the service may sign in people who have a role. A new one may not. */
-  forOperators: z.boolean().exactOptional(),
+  forOperators: z
+    .boolean()
+    .exactOptional()
+    .describe("Whether the service may sign in people who have a role. A new one may not."),
 };
 
 export const signInServiceView = z
@@ -62,9 +70,7 @@ export const signInServiceView = z
     addsPeople: z.boolean(),
     offered: z.boolean(),
     forOperators: z.boolean(),
-    /** Whether a client secret is stored. The secret itself is never returned. */
-    secret: z.boolean(),
-    /** The box's URLs to register at the service. Absent until the box has a public name. */
+    secret: z.boolean().describe("Whether a client secret is stored. The secret itself is never returned."),
     register: z
       .object({
         answer: z.string(),
@@ -73,15 +79,18 @@ export const signInServiceView = z
         afterSignOut: z.string(),
         start: z.string(),
       })
-      .exactOptional(),
-    /** When the metadata was last read from its address, until when it holds, and why the last try failed. */
+      .exactOptional()
+      .describe("The box's URLs to register at the service. Absent until the box has a public name."),
     metadataRead: z
       .object({
         at: time,
         validUntil: time.exactOptional(),
         failed: z.object({ at: time, problem: z.enum(metadataProblems), told: z.string() }).exactOptional(),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "When the metadata was last read from its address, until when it holds, and why the last try failed.",
+      ),
     version,
   })
   .meta({ id: "SignInService" });
@@ -89,20 +98,22 @@ export type SignInServiceView = z.output<typeof signInServiceView>;
 
 export const signInTrialView = z
   .object({
-    /** The name by which the sign-in service identified the person. */
-    named: z.string(),
+    named: z.string().describe("The name by which the sign-in service identified the person."),
     facts: z.array(z.object({ name: z.string(), values: z.array(z.string()) })),
-    /** The user that this sign-in maps to. Absent if no user matches. */
-    user: z.object({ login: z.string(), name: z.string() }).exactOptional(),
-    /** The groups and the department that this sign-in would bring. */
-    groups: z.array(z.string()).exactOptional(),
+    user: z
+      .object({ login: z.string(), name: z.string() })
+      .exactOptional()
+      .describe("The user that this sign-in maps to. Absent if no user matches."),
+    groups: z
+      .array(z.string())
+      .exactOptional()
+      .describe("The groups and the department that this sign-in would bring."),
     department: z.string().exactOptional(),
-    /** What has to be changed, at the service or here. */
     advice: z
       .array(z.object({ code: z.enum(adviceCodes), value: z.string().exactOptional(), text: z.string() }))
-      .exactOptional(),
-    /** SAML: the address that goes on to try the sign-out. */
-    signOut: z.string().exactOptional(),
+      .exactOptional()
+      .describe("What has to be changed, at the service or here."),
+    signOut: z.string().exactOptional().describe("SAML: the address that goes on to try the sign-out."),
   })
   .meta({ id: "SignInTrial" });
 export type SignInTrialView = z.output<typeof signInTrialView>;
@@ -129,8 +140,12 @@ export const signInServiceRoutes = defineRoutes("people", {
     body: z.strictObject({
       kind: z.enum(providerKinds).exactOptional(),
       address: z.string().trim().max(1024).exactOptional(),
-      /** The SAML provider's metadata, from which its address, id and certificates are read. */
-      metadata: z.string().trim().max(60_000).exactOptional(),
+      metadata: z
+        .string()
+        .trim()
+        .max(60_000)
+        .exactOptional()
+        .describe("The SAML provider's metadata, from which its address, id and certificates are read."),
       secret: longText.exactOptional(),
       ...editableFields,
       version: version.exactOptional(),

@@ -1,6 +1,6 @@
 // Routes that try a coin acceptor, return a user's coins, or insert coins into a simulated acceptor.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, done, moneyOut, terminalName } from "#http/schemas/shapes.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
@@ -37,10 +37,7 @@ export const coinRoutes = defineRoutes("screen", {
     answer: z.object({
       inserted: moneyOut,
       returned: moneyOut,
-      voucher: z
-        .string()
-        .exactOptional()
-        .meta(note("the rest, for a caller without an account", "le reste, pour un appelant sans compte")),
+      voucher: z.string().exactOptional().describe("The rest, for a caller without an account."),
       sentence: z.string(),
     }),
   },

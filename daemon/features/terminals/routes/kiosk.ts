@@ -9,27 +9,24 @@ import { deviceBoxQuery } from "./terminals.ts";
 const terminal = z.object({ terminal: terminalName });
 const screenId = z.string().min(8).max(128);
 
-/**
- * The state of the terminal's session, for the kiosk page to draw (see `Screen` in
- * daemon/terminals/screen.ts). It never contains secrets or the digits of a code that the user is typing.
- */
 const screen = z
   .custom<Screen>((value) => typeof value === "object" && value !== null)
+  .describe(
+    "The state of the terminal's session, for the kiosk page to draw (see `Screen` in daemon/terminals/screen.ts). It never contains secrets or the digits of a code that the user is typing.",
+  )
   .meta({ id: "KioskScreen", type: "object" });
 
 const printers = z.array(
   z.object({
     name: z.string(),
     title: z.string().exactOptional(),
-    /** Where the printer stands. */
-    location: z.string().exactOptional(),
+    location: z.string().exactOptional().describe("Where the printer stands."),
     state: z.string(),
     reasons: z.array(z.string()),
   }),
 );
 
-/** Number of cards presented at the terminal so far. */
-const cards = z.int().min(0);
+const cards = z.int().min(0).describe("Number of cards presented at the terminal so far.");
 
 const choice = z.string().min(1).max(256);
 
@@ -49,28 +46,31 @@ export const kioskView = z
   .object({
     terminal: z.string(),
     currency: z.string(),
-    /** The site's time zone. */
-    zone: z.string(),
+    zone: z.string().describe("The site's time zone."),
     printers,
-    /** Display titles of the printers, keyed by printer name. */
-    printerTitles: z.record(z.string(), z.string()),
-    /** The address people print to. */
-    uri: z.string().exactOptional(),
-    /**
-     * The URL of the user portal, for the kiosk's QR code. If the terminal has exactly one printer, the URL
-     * preselects that printer and includes a code that changes every few minutes.
-     */
-    portal: z.string(),
-    /** Set if the number of a library card can be typed like a code. */
-    libraryCards: z.literal(true).exactOptional(),
-    /** The terminal has a simulated reader, so the page shows the demo controls. */
-    simulated: z.boolean(),
-    /** A real keypad is plugged in, so the page shows which key does the same as each button. */
-    hasKeypad: z.boolean(),
-    /** Without a card reader, the page asks nobody to show a card. */
-    hasReader: z.boolean(),
-    /** Where people add credit: at these tills, in the portal, and with coins at this terminal. */
-    placesToPay: z.object({ tills: z.array(z.string()).readonly(), online: z.boolean(), coins: z.boolean() }),
+    printerTitles: z
+      .record(z.string(), z.string())
+      .describe("Display titles of the printers, keyed by printer name."),
+    uri: z.string().exactOptional().describe("The address people print to."),
+    portal: z
+      .string()
+      .describe(
+        "The URL of the user portal, for the kiosk's QR code. If the terminal has exactly one printer, the URL preselects that printer and includes a code that changes every few minutes.",
+      ),
+    libraryCards: z
+      .literal(true)
+      .exactOptional()
+      .describe("Set if the number of a library card can be typed like a code."),
+    simulated: z
+      .boolean()
+      .describe("The terminal has a simulated reader, so the page shows the demo controls."),
+    hasKeypad: z
+      .boolean()
+      .describe("A real keypad is plugged in, so the page shows which key does the same as each button."),
+    hasReader: z.boolean().describe("Without a card reader, the page asks nobody to show a card."),
+    placesToPay: z
+      .object({ tills: z.array(z.string()).readonly(), online: z.boolean(), coins: z.boolean() })
+      .describe("Where people add credit: at these tills, in the portal, and with coins at this terminal."),
   })
   .meta({ id: "Kiosk" });
 export type KioskView = z.output<typeof kioskView>;
@@ -145,11 +145,11 @@ export const kioskRoutes = defineRoutes("screen", {
         .min(1)
         .max(64)
         .regex(/^[0-9#*]+$/),
-      /**
-       * The terminal counts the cards presented to it. This is the count at the time when the kiosk drew the
-       * screen that the user touched. If another card has been presented since, the key presses are ignored.
-       */
-      cards: cards.exactOptional(),
+      cards: cards
+        .exactOptional()
+        .describe(
+          "The terminal counts the cards presented to it. This is the count at the time when the kiosk drew the screen that the user touched. If another card has been presented since, the key presses are ignored.",
+        ),
     }),
     answer: done,
   },

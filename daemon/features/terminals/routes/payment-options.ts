@@ -1,7 +1,6 @@
 // The kinds of payment devices, and their options as the API takes and shows them.
 import { z } from "zod";
 import { currencyUnit } from "#domain/money/money.ts";
-import { note } from "#http/route.ts";
 import { moneyOut } from "#http/schemas/shapes.ts";
 
 export const paymentKind = z.enum(["cash", "card-terminal", "vending", "dispenser"]);
@@ -17,18 +16,11 @@ export function buildPaymentOptions(amount: z.ZodType<number, number>) {
     coin: amount.exactOptional(),
     key: z.enum(["serial", "cipher"]).exactOptional(),
   });
-  const intake = z
-    .union([z.literal(0), busAddress])
-    .meta(note("ccTalk address; 0: none", "adresse ccTalk ; 0 : aucun"));
+  const intake = z.union([z.literal(0), busAddress]).describe("CcTalk address; 0: none.");
   const byPosition = z
     .array(amount)
     .max(16)
-    .meta(
-      note(
-        "values by position, if the device does not name them",
-        "valeurs par position, si l'appareil ne les nomme pas",
-      ),
-    );
+    .describe("Values by position, if the device does not name them.");
   return z
     .strictObject({
       acceptor: intake,
@@ -36,35 +28,15 @@ export function buildPaymentOptions(amount: z.ZodType<number, number>) {
       validatorCheck: z.enum(["crc", "sum"]),
       coins: byPosition,
       notes: byPosition,
-      refused: z
-        .array(amount)
-        .max(32)
-        .meta(note("coins and notes not to take", "pièces et billets à refuser")),
+      refused: z.array(amount).max(32).describe("Coins and notes not to take."),
       hoppers: z.array(hopper).max(8),
       country: z
         .string()
         .regex(/^([A-Z]{2})?$/)
-        .meta(
-          note(
-            "in the coins' names; empty: from the currency",
-            "dans le nom des pièces ; vide : selon la devise",
-          ),
-        ),
-      cardMs: z
-        .int()
-        .min(5_000)
-        .max(300_000)
-        .meta(note("time to present a bank card", "délai pour présenter la carte bancaire")),
+        .describe("In the coins' names; empty: from the currency."),
+      cardMs: z.int().min(5_000).max(300_000).describe("Time to present a bank card."),
       price: amount,
-      reader: z
-        .string()
-        .max(64)
-        .meta(
-          note(
-            "the reader at the dispenser's slot; empty: any",
-            "le lecteur à la fente du distributeur ; vide : tous",
-          ),
-        ),
+      reader: z.string().max(64).describe("The reader at the dispenser's slot; empty: any."),
       give: contact,
       given: contact,
       empty: contact,
@@ -86,11 +58,7 @@ export const paymentDeviceView = z.object({
   simulated: z.boolean(),
   address: z.string().exactOptional(),
   options: buildPaymentOptions(moneyOut),
-  takes: z
-    .array(moneyOut)
-    .meta(note("the coins and notes that it takes now", "les pièces et billets acceptés en ce moment")),
-  gives: z
-    .array(moneyOut)
-    .meta(note("the coins that it can give back now", "les pièces qu'il peut rendre en ce moment")),
+  takes: z.array(moneyOut).describe("The coins and notes that it takes now."),
+  gives: z.array(moneyOut).describe("The coins that it can give back now."),
 });
 export type PaymentDeviceView = z.output<typeof paymentDeviceView>;

@@ -1,7 +1,7 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 import { z } from "zod";
 
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { cardNumber, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
@@ -12,9 +12,6 @@ const notation = ["hex", "decimal", "facility"] as const;
 const bits = z.int().min(4).max(128);
 const characters = z.int().min(1).max(64);
 
-/**
- * Rules that turn a reader's raw text into a card number, applied in this order. Absent rules are skipped.
- */
 export const cardForm = z
   .strictObject({
     cutStart: characters.exactOptional(),
@@ -27,6 +24,9 @@ export const cardForm = z
     write: z.enum(notation).exactOptional(),
     digits: characters.exactOptional(),
   })
+  .describe(
+    "Rules that turn a reader's raw text into a card number, applied in this order. Absent rules are skipped.",
+  )
   .meta({ id: "CardForm" });
 
 const describedForm = z.object({ form: cardForm, sentence: z.string() });
@@ -39,16 +39,10 @@ const profile = z.object({ profile: profileName });
 
 const usbId = z.string().regex(/^[0-9a-f]{4}$/);
 
-const address = z
-  .string()
-  .trim()
-  .min(3)
-  .max(260)
-  .meta(note("`host:port` of a device on the network", "`hôte:port` d'un appareil sur le réseau"));
+const address = z.string().trim().min(3).max(260).describe("`host:port` of a device on the network.");
 
 const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
 
-/** A plugged-in device, identified by its USB ids and, if it has one, its serial number. */
 export const pluggedInDevice = z
   .object({
     driver: z.string().min(1).max(64),
@@ -56,20 +50,26 @@ export const pluggedInDevice = z
     vendorId: usbId,
     productId: usbId,
     serialNumber: z.string().min(1).max(126).exactOptional(),
-    /**
-     * The USB socket or the name of a PC/SC reader. It tells apart devices that have the same USB ids and
-     * serial number. A reader that is not connected by USB has the USB ids 0000.
-     */
-    port: z.string().min(1).max(200).exactOptional(),
-    /** The manufacturer's name for the device. */
-    name: z.string().exactOptional(),
-    /** A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess. */
-    known: z.literal(true).exactOptional(),
-    /** For an unrecognised device, the drivers that might fit it. */
-    could: z.array(z.object({ driver: z.string(), kind: deviceKind })).exactOptional(),
-    /** With `allBoxes`, the box that it is plugged into. */
-    box: z.string().exactOptional(),
+    port: z
+      .string()
+      .min(1)
+      .max(200)
+      .exactOptional()
+      .describe(
+        "The USB socket or the name of a PC/SC reader. It tells apart devices that have the same USB ids and serial number. A reader that is not connected by USB has the USB ids 0000.",
+      ),
+    name: z.string().exactOptional().describe("The manufacturer's name for the device."),
+    known: z
+      .literal(true)
+      .exactOptional()
+      .describe("A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess."),
+    could: z
+      .array(z.object({ driver: z.string(), kind: deviceKind }))
+      .exactOptional()
+      .describe("For an unrecognised device, the drivers that might fit it."),
+    box: z.string().exactOptional().describe("With `allBoxes`, the box that it is plugged into."),
   })
+  .describe("A plugged-in device, identified by its USB ids and, if it has one, its serial number.")
   .meta({ id: "PluggedIn" });
 
 export const readerRoutes = defineRoutes("terminals", {
@@ -84,10 +84,7 @@ export const readerRoutes = defineRoutes("terminals", {
     query: z.strictObject({ allBoxes: queryBoolean.exactOptional() }),
     answer: z.object({
       devices: z.array(pluggedInDevice),
-      simulated: z
-        .literal(true)
-        .exactOptional()
-        .meta(note("simulated devices can be added too", "des appareils simulés peuvent aussi être ajoutés")),
+      simulated: z.literal(true).exactOptional().describe("Simulated devices can be added too."),
     }),
   },
   "GET /api/v1/reader-profiles": {
@@ -148,18 +145,15 @@ export const readerRoutes = defineRoutes("terminals", {
         .partial().shape,
       kind: paymentKind
         .exactOptional()
-        .meta(
-          note(
-            "a payment device, in place of `driver`. Without `options`, the box asks a coin acceptor's line what is on it",
-            "un appareil de paiement, à la place de `driver`. Sans `options`, le boîtier interroge la ligne du monnayeur",
-          ),
+        .describe(
+          "A payment device, in place of `driver`. Without `options`, the box asks a coin acceptor's line what is on it.",
         ),
       options: paymentOptions.exactOptional(),
       address: address.exactOptional(),
       profile: profileName.exactOptional(),
     }),
     answer: done.extend({
-      name: z.string().meta(note("the new device's name", "le nom du nouvel appareil")),
+      name: z.string().describe("The new device's name."),
     }),
   },
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": {

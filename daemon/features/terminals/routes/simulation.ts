@@ -9,16 +9,15 @@ const trouble = z.enum(["jam", "empty", "off"]);
 export const simulationView = z
   .object({
     cards: z.array(z.object({ name: z.string(), number: z.string() })),
-    /** The terminal has a simulated coin acceptor. */
-    coins: z.boolean(),
-    /** A simulated copier is at this terminal. */
-    copier: z.boolean(),
+    coins: z.boolean().describe("The terminal has a simulated coin acceptor."),
+    copier: z.boolean().describe("A simulated copier is at this terminal."),
     printers: z.array(
       z.object({
         name: z.string(),
         trouble: trouble.exactOptional(),
-        /** The sides of paper that the printer has printed, newest last. */
-        sides: z.array(z.object({ id: z.string(), at: time })),
+        sides: z
+          .array(z.object({ id: z.string(), at: time }))
+          .describe("The sides of paper that the printer has printed, newest last."),
       }),
     ),
   })

@@ -1,22 +1,19 @@
 // The route that lists the devices of all boxes, by place.
 import { z } from "zod";
 import { copierControls } from "#domain/printers/copier.ts";
-import { defineRoutes, note } from "#http/route.ts";
+import { defineRoutes } from "#http/route.ts";
 import { terminalDevice, terminalView } from "./terminals.ts";
 
 export const siteDevice = terminalDevice.extend({
   state: z
     .enum([...terminalDevice.shape.state.options, "unknown"])
-    .meta(note("unknown: its box does not answer", "unknown : son boîtier ne répond pas")),
+    .describe("unknown: its box does not answer."),
   box: z.string().exactOptional(),
 });
 export type SiteDevice = z.output<typeof siteDevice>;
 
 const siteTerminal = terminalView.extend({
-  box: z
-    .string()
-    .exactOptional()
-    .meta(note("the box that has its devices, if any", "le boîtier qui porte ses appareils, s'il y en a")),
+  box: z.string().exactOptional().describe("The box that has its devices, if any."),
   devices: z.array(siteDevice),
 });
 export type SiteTerminal = z.output<typeof siteTerminal>;
@@ -41,8 +38,8 @@ export type SiteBox = z.output<typeof siteBox>;
 
 const devicePlace = z.object({
   key: z.string(),
-  title: z.string().meta(note("empty for boxes without a place", "vide pour les boîtiers sans lieu")),
-  site: z.string().exactOptional().meta(note("the site's display name", "le nom affiché du site")),
+  title: z.string().describe("Empty for boxes without a place."),
+  site: z.string().exactOptional().describe("The site's display name."),
   printers: z.array(z.string()),
   copiers: z.array(siteCopier),
   terminal: siteTerminal.exactOptional(),

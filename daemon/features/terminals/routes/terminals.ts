@@ -1,6 +1,6 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
   cardNumber,
   done,
@@ -17,40 +17,31 @@ const maxTerminalPrinters = 16;
 const terminal = z.object({ terminal: terminalName });
 
 export const deviceBoxQuery = z.strictObject({
-  box: z
-    .string()
-    .max(100)
-    .exactOptional()
-    .meta(
-      note(
-        "the id of the device's box, if it is another",
-        "l'identifiant du boîtier de l'appareil, si c'est un autre",
-      ),
-    ),
+  box: z.string().max(100).exactOptional().describe("The id of the device's box, if it is another."),
 });
 
-/**
- * A terminal's card reader, keypad or payment device. The timestamps of its activity cover only the period
- * since the box started. No field reveals which card was read or which keypad key was pressed.
- */
-export const terminalDevice = z.object({
-  name: z.string(),
-  kind: z.string(),
-  state: z.enum(["ready", "absent", "failed"]),
-  /** A sentence that describes the device's fault, in the caller's language. */
-  sentence: z.string().exactOptional(),
-  /** The path or the system's message behind the fault. */
-  detail: z.string().exactOptional(),
-  /** The reader profile that the device uses. */
-  profile: z.string().exactOptional(),
-  payment: paymentDeviceView.exactOptional(),
-  /** When the device's state last changed. */
-  changedAt: time.exactOptional(),
-  heardAt: time.exactOptional(),
-  /** When the reader last read something that was not a usable card. */
-  droppedAt: time.exactOptional(),
-  droppedAs: z.enum(["unreadable", "payment-card", "random-number", "no-number"]).exactOptional(),
-});
+export const terminalDevice = z
+  .object({
+    name: z.string(),
+    kind: z.string(),
+    state: z.enum(["ready", "absent", "failed"]),
+    sentence: z
+      .string()
+      .exactOptional()
+      .describe("A sentence that describes the device's fault, in the caller's language."),
+    detail: z.string().exactOptional().describe("The path or the system's message behind the fault."),
+    profile: z.string().exactOptional().describe("The reader profile that the device uses."),
+    payment: paymentDeviceView.exactOptional(),
+    changedAt: time.exactOptional().describe("When the device's state last changed."),
+    heardAt: time.exactOptional(),
+    droppedAt: time
+      .exactOptional()
+      .describe("When the reader last read something that was not a usable card."),
+    droppedAs: z.enum(["unreadable", "payment-card", "random-number", "no-number"]).exactOptional(),
+  })
+  .describe(
+    "A terminal's card reader, keypad or payment device. The timestamps of its activity cover only the period since the box started. No field reveals which card was read or which keypad key was pressed.",
+  );
 
 export const terminalView = z
   .object({
@@ -63,7 +54,6 @@ export const terminalView = z
   })
   .meta({ id: "Terminal" });
 export type TerminalView = z.output<typeof terminalView>;
-/** Current screen of a terminal, rendered by the box in the caller's language. */
 export const screenView = z
   .object({
     terminal: z.string(),
@@ -71,6 +61,7 @@ export const screenView = z
     lines: z.array(z.string()),
     twoLines: z.tuple([z.string(), z.string()]),
   })
+  .describe("Current screen of a terminal, rendered by the box in the caller's language.")
   .meta({ id: "Screen" });
 export type ScreenView = z.output<typeof screenView>;
 

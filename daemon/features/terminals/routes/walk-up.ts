@@ -1,15 +1,15 @@
 // Routes for the phone of a visitor who photocopies: the prices, opening the copier, and the receipt.
 
 import { z } from "zod";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, moneyOut, time } from "#http/schemas/shapes.ts";
 import { visitReceipt } from "#http/schemas/walk-up-screens.ts";
 
 const ticket = z.strictObject({
-  ticket: z.string().max(200).meta(note("From the QR code on the terminal", "Tiré du code QR du terminal")),
+  ticket: z.string().max(200).describe("From the QR code on the terminal."),
 });
 
-const visitCode = z.string().max(32).meta(note("The code of the visit", "Le code de la visite"));
+const visitCode = z.string().max(32).describe("The code of the visit.");
 
 export const walkUpRoutes = defineRoutes("me", {
   "GET /api/v1/me/visit/copier": {
@@ -25,7 +25,7 @@ export const walkUpRoutes = defineRoutes("me", {
       color: moneyOut.exactOptional(),
       pagesPerA3: z.int().exactOptional(),
       runsOn: z.int(),
-      least: moneyOut.meta(note("The credit that opens the copier", "Le crédit qui ouvre le copieur")),
+      least: moneyOut.describe("The credit that opens the copier."),
     }),
   },
   "POST /api/v1/me/visit/copier": {
@@ -63,16 +63,12 @@ export const walkUpRoutes = defineRoutes("me", {
           ended: z.boolean(),
           vouchers: z
             .array(z.object({ code: z.string().exactOptional(), amount: moneyOut }))
-            .meta(note("Their codes need the visit's code", "Leurs codes exigent le code de la visite")),
+            .describe("Their codes need the visit's code."),
           deskReceipts: z.array(z.string()),
-          givesVoucher: z
-            .boolean()
-            .meta(
-              note("False where only the desk returns the rest", "Faux là où seul l'accueil rend le reste"),
-            ),
+          givesVoucher: z.boolean().describe("False where only the desk returns the rest."),
         })
         .exactOptional()
-        .meta(note("On the receipt of a whole visit", "Sur le reçu de toute une visite")),
+        .describe("On the receipt of a whole visit."),
     }),
   },
   "GET /api/v1/me/visit/receipt": {

@@ -3,13 +3,11 @@ import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 
 const innerDisk = z.object({
-  /** Changes with the disk's partitions. */
-  id: z.string(),
+  id: z.string().describe("Changes with the disk's partitions."),
   name: z.string(),
   model: z.string().exactOptional(),
   bytes: z.number(),
-  /** Present if the disk is too small. */
-  neededBytes: z.number().exactOptional(),
+  neededBytes: z.number().exactOptional().describe("Present if the disk is too small."),
   partitions: z.array(
     z.object({ bytes: z.number(), system: z.string().exactOptional(), label: z.string().exactOptional() }),
   ),
@@ -18,19 +16,24 @@ export type InnerDisk = z.output<typeof innerDisk>;
 
 const diskView = z
   .object({
-    /**
-     * Where the disk's encryption key is stored. The value `disk` means on the disk itself, which gives no
-     * protection. Absent if Quoin does not run as an appliance; the host operating system then manages the
-     * disks.
-     */
-    key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
-    /**
-     * The key that unlocks the disk in any computer. Absent once an administrator has confirmed writing it
-     * down.
-     */
-    recoveryKey: z.string().exactOptional(),
-    /** The disks on which the box can install itself. Present only on a PC that has started from USB. */
-    innerDisks: z.array(innerDisk).exactOptional(),
+    key: z
+      .enum(["tpm", "stick", "disk"])
+      .exactOptional()
+      .describe(
+        "Where the disk's encryption key is stored. The value `disk` means on the disk itself, which gives no protection. Absent if Quoin does not run as an appliance; the host operating system then manages the disks.",
+      ),
+    recoveryKey: z
+      .string()
+      .exactOptional()
+      .describe(
+        "The key that unlocks the disk in any computer. Absent once an administrator has confirmed writing it down.",
+      ),
+    innerDisks: z
+      .array(innerDisk)
+      .exactOptional()
+      .describe(
+        "The disks on which the box can install itself. Present only on a PC that has started from USB.",
+      ),
     installation: z.enum(["running", "failed"]).exactOptional(),
   })
   .meta({ id: "Disk" });

@@ -6,14 +6,14 @@ import { release } from "./updates.ts";
 
 const rolloutView = z
   .object({
-    /** `alone`: the box is in no cluster. `too-old`: some boxes must be updated by hand first. */
-    state: z.enum(["alone", "too-old", "none", "running", "stopped", "canceled", "done"]),
+    state: z
+      .enum(["alone", "too-old", "none", "running", "stopped", "canceled", "done"])
+      .describe("`alone`: the box is in no cluster. `too-old`: some boxes must be updated by hand first."),
     sentence: z.string(),
     release: release.exactOptional(),
-    /** All boxes in the order of their turns, while the update is running or stopped. */
-    boxes: z.array(
-      z.object({ id: z.string(), name: z.string(), stage: z.enum(boxStages), sentence: z.string() }),
-    ),
+    boxes: z
+      .array(z.object({ id: z.string(), name: z.string(), stage: z.enum(boxStages), sentence: z.string() }))
+      .describe("All boxes in the order of their turns, while the update is running or stopped."),
   })
   .meta({ id: "Rollout" });
 export type RolloutView = z.output<typeof rolloutView>;

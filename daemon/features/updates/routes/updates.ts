@@ -7,9 +7,11 @@ export const release = z.object({ version: z.string(), built: time });
 
 const updateView = z
   .object({
-    /** The running release. Absent if this is not an appliance, so the host system installs updates. */
-    running: release.exactOptional(),
-    /** Progress or result of the last update. */
+    running: release
+      .exactOptional()
+      .describe(
+        "The running release. Absent if this is not an appliance, so the host system installs updates.",
+      ),
     last: z
       .object({
         state: z.enum(["writing", "trying", "installed", "went-back", "refused", "failed"]),
@@ -17,7 +19,8 @@ const updateView = z
         release: release.exactOptional(),
         sentence: z.string(),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe("Progress or result of the last update."),
   })
   .meta({ id: "Update" });
 export type UpdateView = z.output<typeof updateView>;

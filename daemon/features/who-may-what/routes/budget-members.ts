@@ -5,31 +5,36 @@ import { moneyOut, shareStanding, time, typedLogin } from "#http/schemas/shapes.
 import { budgetParams, budgetView } from "./budgets.ts";
 
 const memberParams = budgetParams.extend({ login: typedLogin });
-/** Absent if the person was erased, or is outside the caller's sites and departments. */
-const personName = z.string().exactOptional();
+const personName = z
+  .string()
+  .exactOptional()
+  .describe("Absent if the person was erased, or is outside the caller's sites and departments.");
 
-/** Lists only the members whose name or login contains each word. */
-const memberSearch = z.strictObject({ search: z.string().max(100).exactOptional() });
+const memberSearch = z
+  .strictObject({ search: z.string().max(100).exactOptional() })
+  .describe("Lists only the members whose name or login contains each word.");
 
 const budgetUse = z
   .object({
     members: z.array(z.object({ login: z.string(), name: z.string(), share: shareStanding.exactOptional() })),
-    /** True if there are too many members to list them all. */
-    hasMoreMembers: z.boolean(),
-    /** The first day of the current period of refills, or else of the school year. */
-    since: z.iso.date(),
-    /** Each person's charges less refunds since that day. */
-    spenders: z.array(z.object({ name: personName, amount: moneyOut })),
-    /** The last changes of the balance, newest first. */
-    movements: z.array(
-      z.object({
-        id: z.string(),
-        at: time,
-        kind: z.enum(["charge", "refund", "allocation"]),
-        name: personName,
-        amount: moneyOut,
-      }),
-    ),
+    hasMoreMembers: z.boolean().describe("True if there are too many members to list them all."),
+    since: z.iso
+      .date()
+      .describe("The first day of the current period of refills, or else of the school year."),
+    spenders: z
+      .array(z.object({ name: personName, amount: moneyOut }))
+      .describe("Each person's charges less refunds since that day."),
+    movements: z
+      .array(
+        z.object({
+          id: z.string(),
+          at: time,
+          kind: z.enum(["charge", "refund", "allocation"]),
+          name: personName,
+          amount: moneyOut,
+        }),
+      )
+      .describe("The last changes of the balance, newest first."),
   })
   .meta({ id: "BudgetUse" });
 export type BudgetUseView = z.output<typeof budgetUse>;

@@ -20,11 +20,16 @@ import { quotaLine } from "./quotas.ts";
 
 const kind = z.enum(budgetKinds);
 export const budgetParams = z.object({ kind, name: text });
-/** `add`: the amount is added each period, up to `ceiling`. `fill-up`: the balance is raised to the amount. */
-const way = z.enum(refillWays);
+const way = z
+  .enum(refillWays)
+  .describe(
+    "`add`: the amount is added each period, up to `ceiling`. `fill-up`: the balance is raised to the amount.",
+  );
 const span = z.enum(spans);
-/** The groups of its department that a budget pays for. `null` stands for everybody there. */
-const budgetGroups = z.array(text).max(100);
+const budgetGroups = z
+  .array(text)
+  .max(100)
+  .describe("The groups of its department that a budget pays for. `null` stands for everybody there.");
 
 const refill = z.strictObject({ way, amount, ceiling: amount.exactOptional(), span });
 /** What differs between budgets that are opened together. `manager` is the login of the head. */
@@ -37,20 +42,17 @@ export const budgetView = z
     kind,
     name: z.string(),
     title: z.string(),
-    /** How jobs and payers name this budget. */
-    purse,
+    purse: purse.describe("How jobs and payers name this budget."),
     balance: moneyOut,
-    /** Set aside for prints under way and for accepted orders. */
-    reserved: moneyOut,
-    /** Set aside for other boxes, which can spend it while cut off from the cluster. */
-    lent: moneyOut,
+    reserved: moneyOut.describe("Set aside for prints under way and for accepted orders."),
+    lent: moneyOut.describe("Set aside for other boxes, which can spend it while cut off from the cluster."),
     spendable: moneyOut,
-    /** True if it pays for its members wherever nothing else is set or chosen. */
-    pays: z.boolean(),
-    /** The groups of its department that it pays for. Absent if it pays for everybody there. */
-    groups: z.array(z.string()).exactOptional(),
-    /** True if it goes on paying when it is empty. */
-    unlimited: z.boolean(),
+    pays: z.boolean().describe("True if it pays for its members wherever nothing else is set or chosen."),
+    groups: z
+      .array(z.string())
+      .exactOptional()
+      .describe("The groups of its department that it pays for. Absent if it pays for everybody there."),
+    unlimited: z.boolean().describe("True if it goes on paying when it is empty."),
     code: z.string().exactOptional(),
     refill: z
       .object({
@@ -61,17 +63,19 @@ export const budgetView = z
         next: z.iso.date().exactOptional(),
       })
       .exactOptional(),
-    /** The most that one member may spend in a period. Its head is not bound. */
-    share: z.object({ amount: moneyOut, span }).exactOptional(),
-    /** The balance below which its head is warned. */
-    warnBelow: moneyOut,
-    /** The login of its head. */
-    manager: z.string().exactOptional(),
+    share: z
+      .object({ amount: moneyOut, span })
+      .exactOptional()
+      .describe("The most that one member may spend in a period. Its head is not bound."),
+    warnBelow: moneyOut.describe("The balance below which its head is warned."),
+    manager: z.string().exactOptional().describe("The login of its head."),
     managerName: z.string().exactOptional(),
-    /** In a list that was asked for it: what the budget has spent in the place's year, and whether it will last. */
     outlook: z
       .object({ spent: moneyOut, prospect: z.enum(budgetProspects), runsOut: z.iso.date().exactOptional() })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "In a list that was asked for it: what the budget has spent in the place's year, and whether it will last.",
+      ),
     version,
   })
   .meta({ id: "Budget" });
@@ -87,18 +91,19 @@ const convertibleQuota = z.object({
 });
 export type ConvertibleQuotaView = z.output<typeof convertibleQuota>;
 
-/** The departments without a budget, and the number of people without a department. */
-const unbudgeted = z.object({
-  departments: z.array(
-    z.object({
-      name: z.string(),
-      title: z.string(),
-      people: z.int(),
-      managerName: z.string().exactOptional(),
-    }),
-  ),
-  withoutDepartment: z.int(),
-});
+const unbudgeted = z
+  .object({
+    departments: z.array(
+      z.object({
+        name: z.string(),
+        title: z.string(),
+        people: z.int(),
+        managerName: z.string().exactOptional(),
+      }),
+    ),
+    withoutDepartment: z.int(),
+  })
+  .describe("The departments without a budget, and the number of people without a department.");
 export type UnbudgetedView = z.output<typeof unbudgeted>;
 
 export const budgetRoutes = defineRoutes("books", {
@@ -112,17 +117,23 @@ export const budgetRoutes = defineRoutes("books", {
     query: z.object({
       ...pageQuery,
       outlook: queryBoolean.exactOptional(),
-      /** Asks for `unbudgeted`, in which it counts the members of these groups, one a line. `*` is everybody. */
-      for: z.string().max(10_000).exactOptional(),
+      for: z
+        .string()
+        .max(10_000)
+        .exactOptional()
+        .describe(
+          "Asks for `unbudgeted`, in which it counts the members of these groups, one a line. `*` is everybody.",
+        ),
     }),
     answer: z.object({
       ...optionalPageView,
       lines: z.array(quotaLine.extend({ title: z.string() })),
       budgets: z.array(budgetView),
-      /** The titles of the sites and departments to which the caller is limited, if they are. */
-      within: z.array(z.string()).exactOptional(),
-      /** The quotas of money that can become budgets. */
-      convertible: z.array(convertibleQuota),
+      within: z
+        .array(z.string())
+        .exactOptional()
+        .describe("The titles of the sites and departments to which the caller is limited, if they are."),
+      convertible: z.array(convertibleQuota).describe("The quotas of money that can become budgets."),
       unbudgeted: unbudgeted.exactOptional(),
     }),
   },
@@ -146,22 +157,26 @@ export const budgetRoutes = defineRoutes("books", {
       pays: z.boolean().exactOptional(),
       groups: budgetGroups.nullable().exactOptional(),
       unlimited: z.boolean().exactOptional(),
-      /** An empty value removes the code. */
-      code: z.string().trim().max(64).exactOptional(),
-      /** `null` ends the refills. */
-      refill: refill.nullable().exactOptional(),
-      /** The most that one member may spend in a period. `null` removes that limit. */
-      share: z.strictObject({ amount, span }).nullable().exactOptional(),
-      /** 0 for no warning. `null` for a tenth of the balance after the last allocation or refill. */
-      warnBelow: amount.nullable().exactOptional(),
+      code: z.string().trim().max(64).exactOptional().describe("An empty value removes the code."),
+      refill: refill.nullable().exactOptional().describe("`null` ends the refills."),
+      share: z
+        .strictObject({ amount, span })
+        .nullable()
+        .exactOptional()
+        .describe("The most that one member may spend in a period. `null` removes that limit."),
+      warnBelow: amount
+        .nullable()
+        .exactOptional()
+        .describe("0 for no warning. `null` for a tenth of the balance after the last allocation or refill."),
       version: version.exactOptional(),
-      /** The head of a budget that is opened. */
-      manager: ownTerms.manager,
-      /** Opens further budgets of this kind on the same terms: all or none. None of them may exist, nor the first. */
+      manager: ownTerms.manager.describe("The head of a budget that is opened."),
       others: z
         .array(z.strictObject({ name: text, ...ownTerms }))
         .max(maxOpenedTogether - 1)
-        .exactOptional(),
+        .exactOptional()
+        .describe(
+          "Opens further budgets of this kind on the same terms: all or none. None of them may exist, nor the first.",
+        ),
     }),
     answer: budgetView,
   },

@@ -5,18 +5,17 @@ import { pageQuery } from "#http/schemas/lists.ts";
 import { done, purse, purseStanding, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 const kind = z.enum(["user", "group"]);
-/** Login of a user, or the name of a group. */
-const params = z.object({ kind, name: text });
-/** A purse, or `department` for the budget of each person's own department. */
-const pays = z.union([purse, z.literal("department")]);
+const params = z.object({ kind, name: text }).describe("Login of a user, or the name of a group.");
+const pays = z
+  .union([purse, z.literal("department")])
+  .describe("A purse, or `department` for the budget of each person's own department.");
 
 export const payerView = z
   .object({
     kind,
     name: z.string(),
     pays,
-    /** True if people may choose to pay from their own credit instead. */
-    allowsCredit: z.boolean(),
+    allowsCredit: z.boolean().describe("True if people may choose to pay from their own credit instead."),
     version,
   })
   .meta({ id: "Payer" });
@@ -25,18 +24,22 @@ export type PayerView = z.output<typeof payerView>;
 const pursesQuery = z.strictObject({ activity: text.exactOptional(), search: pageQuery.search });
 const pursesView = z
   .object({
-    /** Pays unless another purse is chosen. */
-    preset: purse,
-    /** What makes it the preset one. `default` means that nothing is set. */
-    because: z.enum(["chosen", "activity", "user", "group", "department", "default"]),
+    preset: purse.describe("Pays unless another purse is chosen."),
+    because: z
+      .enum(["chosen", "activity", "user", "group", "department", "default"])
+      .describe("What makes it the preset one. `default` means that nothing is set."),
     group: z.string().exactOptional(),
-    /** Every purse that may be chosen, the preset one first. `spendable` is absent where there is no limit. */
-    purses: z.array(purseStanding),
-    /**
-     * True if the user may print for every activity and not all those budgets are listed. `search` finds the
-     * others.
-     */
-    hasMore: z.literal(true).exactOptional(),
+    purses: z
+      .array(purseStanding)
+      .describe(
+        "Every purse that may be chosen, the preset one first. `spendable` is absent where there is no limit.",
+      ),
+    hasMore: z
+      .literal(true)
+      .exactOptional()
+      .describe(
+        "True if the user may print for every activity and not all those budgets are listed. `search` finds the others.",
+      ),
   })
   .meta({ id: "Purses" });
 export type PursesView = z.output<typeof pursesView>;

@@ -9,21 +9,19 @@ const job = jobId;
 const printToApprove = z
   .object({
     job: z.string(),
-    /** The request's number among those of its job. */
-    number: z.int(),
+    number: z.int().describe("The request's number among those of its job."),
     askedAt: time,
-    /** The name of the job's owner. */
-    name: z.string(),
+    name: z.string().describe("The name of the job's owner."),
     department: z.string().exactOptional(),
-    /** Absent unless the approver may read the owner's titles, and the owner has not hidden it. */
-    title: z.string().exactOptional(),
-    /** Printed sides of all copies. */
-    impressions: z.int(),
+    title: z
+      .string()
+      .exactOptional()
+      .describe("Absent unless the approver may read the owner's titles, and the owner has not hidden it."),
+    impressions: z.int().describe("Printed sides of all copies."),
     impressionsColor: z.int(),
     colorEstimated,
     copies: z.int(),
-    /** The price before any pages are offered. */
-    price: moneyOut,
+    price: moneyOut.describe("The price before any pages are offered."),
     purse,
     printer: z.string(),
   })
@@ -33,21 +31,20 @@ export type PrintToApprove = z.output<typeof printToApprove>;
 const openPrintApproval = printToApprove
   .extend({
     login: z.string(),
-    /** Who was asked, as the rule names them. */
-    approver: z.object({
-      kind: z.enum(["person", "group", "department-head", "class-head"]),
-      name: z.string().exactOptional(),
-    }),
+    approver: z
+      .object({
+        kind: z.enum(["person", "group", "department-head", "class-head"]),
+        name: z.string().exactOptional(),
+      })
+      .describe("Who was asked, as the rule names them."),
   })
   .meta({ id: "OpenPrintApproval" });
 export type OpenPrintApproval = z.output<typeof openPrintApproval>;
 
 const decision = z.strictObject({
-  /** The number of the request that was shown. */
-  number: z.int().min(1),
+  number: z.int().min(1).describe("The number of the request that was shown."),
   approves: z.boolean(),
-  /** A word for the job's owner. */
-  reason: text.exactOptional(),
+  reason: text.exactOptional().describe("A word for the job's owner."),
 });
 
 export const printApprovalRoutes = defineRoutes("me", {

@@ -6,8 +6,9 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, text, version } from "#http/schemas/shapes.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
-/** Login of a user, or the name of a group, a department or an activity. */
-const params = z.object({ kind: ownerKind, name: z.string().trim().min(1).max(200) });
+const params = z
+  .object({ kind: ownerKind, name: z.string().trim().min(1).max(200) })
+  .describe("Login of a user, or the name of a group, a department or an activity.");
 const span = z.enum(spans);
 const beyond = z.enum(beyondQuotaChoices);
 const limit = z.int().min(0).max(1e13);
@@ -21,8 +22,7 @@ export const quotaView = z
     kind: ownerKind,
     name: z.string(),
     ...limits,
-    /** True if `pages` counts sheets of paper instead of printed sides. */
-    sheets: z.boolean(),
+    sheets: z.boolean().describe("True if `pages` counts sheets of paper instead of printed sides."),
     ...offer,
     span,
     version,
@@ -36,27 +36,27 @@ export const quotaLine = z
     name: z.string(),
     unit: z.enum([...quotaUnits, "sheets"]),
     limit: z.int(),
-    /** Set if the next period has another limit. */
-    nextLimit: z.int().exactOptional(),
-    /** Set if these offered pages are not used, because a budget or the establishment pays. */
-    isIdle: z.literal(true).exactOptional(),
+    nextLimit: z.int().exactOptional().describe("Set if the next period has another limit."),
+    isIdle: z
+      .literal(true)
+      .exactOptional()
+      .describe("Set if these offered pages are not used, because a budget or the establishment pays."),
     used: z.int(),
     left: z.int(),
     ...offer,
-    /**
-     * Parts of the quota reserved for individual boxes, which can use them while cut off from the cluster.
-     */
-    aside: z.array(
-      z.object({
-        box: z.string(),
-        amount: z.int(),
-        /** True if the box is unreachable. */
-        cutOff: z.literal(true).exactOptional(),
-      }),
-    ),
+    aside: z
+      .array(
+        z.object({
+          box: z.string(),
+          amount: z.int(),
+          cutOff: z.literal(true).exactOptional().describe("True if the box is unreachable."),
+        }),
+      )
+      .describe(
+        "Parts of the quota reserved for individual boxes, which can use them while cut off from the cluster.",
+      ),
     span,
-    /** The day on which the quota resets. */
-    next: z.iso.date(),
+    next: z.iso.date().describe("The day on which the quota resets."),
   })
   .meta({ id: "QuotaLine" });
 export type QuotaLineView = z.output<typeof quotaLine>;
@@ -92,18 +92,25 @@ export const quotaRoutes = defineRoutes("people", {
     body: z.strictObject({
       ...limits,
       sheets: z.boolean().default(false),
-      /** If true, what the quota counts costs nothing. If false, the quota only caps what is paid for. */
-      offered: z.boolean().default(false),
-      /** Needs `offered`. Defaults to `refuse`. */
-      beyond: beyond.exactOptional(),
+      offered: z
+        .boolean()
+        .default(false)
+        .describe(
+          "If true, what the quota counts costs nothing. If false, the quota only caps what is paid for.",
+        ),
+      beyond: beyond.exactOptional().describe("Needs `offered`. Defaults to `refuse`."),
       span: span.default("month"),
-      /** If true, changed limits apply at once instead of from the next day, month or year. */
-      now: z.boolean().default(false),
+      now: z
+        .boolean()
+        .default(false)
+        .describe("If true, changed limits apply at once instead of from the next day, month or year."),
       version: version.exactOptional(),
     }),
     answer: quotaView.extend({
-      /** Set if those who have printed in this period keep their former limits until this day. */
-      laterFrom: z.iso.date().exactOptional(),
+      laterFrom: z.iso
+        .date()
+        .exactOptional()
+        .describe("Set if those who have printed in this period keep their former limits until this day."),
     }),
   },
   "DELETE /api/v1/quotas/{kind}/{name}": {

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "#domain/limits/access-right.ts";
 import { caveats } from "#domain/limits/print-terms.ts";
-import { defineRoutes, note, usualSafeguards } from "#http/route.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { printerName, text, typedLogin } from "#http/schemas/shapes.ts";
 import { nextPage } from "./print-terms.ts";
 
@@ -10,19 +10,22 @@ const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
 const functions = z.array(z.enum(printerFunctions));
 export const rightsRow = z.object({
   group: z.string(),
-  /** Rights that apply at every printer. Here and below, a `never` reads `false`. */
-  all: ticks,
-  /** Rights that apply at the printers of a printer group, keyed by the printer group's name. */
-  printerGroups: z.record(z.string(), ticks).exactOptional(),
+  all: ticks.describe("Rights that apply at every printer. Here and below, a `never` reads `false`."),
+  printerGroups: z
+    .record(z.string(), ticks)
+    .exactOptional()
+    .describe("Rights that apply at the printers of a printer group, keyed by the printer group's name."),
   printers: z.record(z.string(), ticks),
-  /** The functions whose `false` is a `never`, which no other right overrules. Absent if there are none. */
   never: z
     .object({
       all: functions,
       printerGroups: z.record(z.string(), functions),
       printers: z.record(z.string(), functions),
     })
-    .exactOptional(),
+    .exactOptional()
+    .describe(
+      "The functions whose `false` is a `never`, which no other right overrules. Absent if there are none.",
+    ),
 });
 export type RightsRow = z.output<typeof rightsRow>;
 
@@ -39,21 +42,17 @@ export const rightRoutes = defineRoutes("people", {
         .string()
         .max(64)
         .exactOptional()
-        .meta(
-          note(
-            "include per-printer rights for this printer only; empty: for none",
-            "n'inclut les droits par imprimante que pour celle-ci ; vide : pour aucune",
-          ),
-        ),
+        .describe("Include per-printer rights for this printer only; empty: for none."),
     }),
     answer: z.object({
       rights: z.array(
         rightsRow.extend({
-          /**
-           * Only in answers for one `printer`: true if the whole row has nothing but `never`, so the row `*`
-           * still applies.
-           */
-          onlyNever: z.boolean().exactOptional(),
+          onlyNever: z
+            .boolean()
+            .exactOptional()
+            .describe(
+              "Only in answers for one `printer`: true if the whole row has nothing but `never`, so the row `*` still applies.",
+            ),
         }),
       ),
     }),
@@ -72,21 +71,24 @@ export const rightRoutes = defineRoutes("people", {
         z.object({
           function: z.enum(printerFunctions),
           allowed: z.boolean(),
-          /**
-           * The user group whose access right decided the result. `*` stands for users in no other group.
-           * Absent if no right applies.
-           */
-          group: z.string().exactOptional(),
-          /** Set if that group's right is `never`. */
-          never: z.literal(true).exactOptional(),
+          group: z
+            .string()
+            .exactOptional()
+            .describe(
+              "The user group whose access right decided the result. `*` stands for users in no other group. Absent if no right applies.",
+            ),
+          never: z.literal(true).exactOptional().describe("Set if that group's right is `never`."),
         }),
       ),
-      /** How many printers there are, and at how many the person may print, and print in colour. */
-      printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
-      /** Who pays for their next page. A page is absent if rights or rules allow it nowhere. */
-      nextPages: z.object({ black: nextPage.exactOptional(), color: nextPage.exactOptional() }),
-      /** Why some jobs may be decided differently: opening hours, or print rules. */
-      caveats: z.array(z.enum(caveats)),
+      printers: z
+        .object({ all: z.int(), print: z.int(), color: z.int() })
+        .describe("How many printers there are, and at how many the person may print, and print in colour."),
+      nextPages: z
+        .object({ black: nextPage.exactOptional(), color: nextPage.exactOptional() })
+        .describe("Who pays for their next page. A page is absent if rights or rules allow it nowhere."),
+      caveats: z
+        .array(z.enum(caveats))
+        .describe("Why some jobs may be decided differently: opening hours, or print rules."),
     }),
   },
   "PUT /api/v1/rights/{group}": {
@@ -100,11 +102,19 @@ export const rightRoutes = defineRoutes("people", {
     params: z.object({ group: text }),
     body: z.strictObject({
       ticks: z.partialRecord(z.enum(printerFunctions), z.union([z.boolean().nullable(), z.literal("never")])),
-      /** Needed to replace a `never`. Without it `false` leaves one as it is, and `true` or `null` is refused. */
-      liftsNever: z.boolean().exactOptional(),
+      liftsNever: z
+        .boolean()
+        .exactOptional()
+        .describe(
+          "Needed to replace a `never`. Without it `false` leaves one as it is, and `true` or `null` is refused.",
+        ),
       printer: printerName.exactOptional(),
-      /** Several printers that get the same ticks, in place of `printer` and `printerGroup`. */
-      printers: z.array(printerName).min(1).max(maxPrintersPerRightChange).exactOptional(),
+      printers: z
+        .array(printerName)
+        .min(1)
+        .max(maxPrintersPerRightChange)
+        .exactOptional()
+        .describe("Several printers that get the same ticks, in place of `printer` and `printerGroup`."),
       printerGroup: text.exactOptional(),
     }),
     answer: rightsRow,

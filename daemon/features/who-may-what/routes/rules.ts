@@ -45,25 +45,39 @@ const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.Z
   twoSided: z.boolean().exactOptional(),
   size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
   format: text.exactOptional(),
-  /** A pattern for the job's title, in which `*` matches anything. */
-  title: text.exactOptional(),
+  title: text.exactOptional().describe("A pattern for the job's title, in which `*` matches anything."),
   hours: hours.exactOptional(),
-  /** The ways by which the job may have arrived. */
-  sources: z.array(z.enum(jobSources)).min(1).max(jobSources.length).exactOptional(),
-  /** Whether the document is marked as confidential: by its queue, its owner, its cover sheet or an earlier rule. */
-  label: z.enum(["confidential", "none"]).exactOptional(),
-  /** Before the job, a quota has less than this left. Never true for somebody without such a quota. */
-  pagesLeftUnder: count.min(1).exactOptional(),
+  sources: z
+    .array(z.enum(jobSources))
+    .min(1)
+    .max(jobSources.length)
+    .exactOptional()
+    .describe("The ways by which the job may have arrived."),
+  label: z
+    .enum(["confidential", "none"])
+    .exactOptional()
+    .describe(
+      "Whether the document is marked as confidential: by its queue, its owner, its cover sheet or an earlier rule.",
+    ),
+  pagesLeftUnder: count
+    .min(1)
+    .exactOptional()
+    .describe(
+      "Before the job, a quota has less than this left. Never true for somebody without such a quota.",
+    ),
   colorPagesLeftUnder: count.min(1).exactOptional(),
   amountLeftUnder: money.exactOptional(),
 });
 
-/** Whom a rule asks: a person by login, any member of a group, or the head of the owner's department or class. */
-const approver = z.discriminatedUnion("kind", [
-  z.strictObject({ kind: z.literal("person"), name: login }),
-  z.strictObject({ kind: z.literal("group"), name: groupName }),
-  z.strictObject({ kind: z.enum(["department-head", "class-head"]) }),
-]);
+const approver = z
+  .discriminatedUnion("kind", [
+    z.strictObject({ kind: z.literal("person"), name: login }),
+    z.strictObject({ kind: z.literal("group"), name: groupName }),
+    z.strictObject({ kind: z.enum(["department-head", "class-head"]) }),
+  ])
+  .describe(
+    "Whom a rule asks: a person by login, any member of a group, or the head of the owner's department or class.",
+  );
 
 const actionSchema = <P extends z.ZodType>(printer: P) =>
   z.discriminatedUnion("do", [
@@ -103,10 +117,10 @@ export const ruleView = z.object({
   when: z.object(conditionSchema(z.string(), z.string(), moneyOut)),
   action: actionSchema(z.string()),
 });
-/** The rules that are on but cannot have their effect, by id. Absent if there is none. */
 const ineffective = z
   .array(z.object({ rule: z.string(), reason: z.enum(ineffectiveReasons), sentence: z.string() }))
-  .exactOptional();
+  .exactOptional()
+  .describe("The rules that are on but cannot have their effect, by id. Absent if there is none.");
 const rulesView = z
   .object({
     rules: z.array(ruleView),
@@ -130,24 +144,28 @@ export const ruleRoutes = defineRoutes("prices", {
     ...usualSafeguards,
     body: z.strictObject({ rule }),
     answer: z.object({
-      /** Number of past prints that the rule was tested against. */
-      looked: z.int(),
+      looked: z.int().describe("Number of past prints that the rule was tested against."),
       touched: z.int(),
       saved: z.object({ amount: moneyOut, sheets: z.int() }),
-      /** Conditions that past prints do not record. They were taken to match, so the figures are upper bounds. */
-      unknown: z.array(z.enum(unrecordedFacts)),
-      /** Judged as if the rule were on and saved: in its place, or else last. */
-      ineffective,
-      /** The newest prints that the rule matched. */
-      jobs: z.array(
-        z.object({
-          number: z.int(),
-          title: z.string(),
-          at: time,
-          login: z.string().exactOptional(),
-          userName: z.string().exactOptional(),
-        }),
+      unknown: z
+        .array(z.enum(unrecordedFacts))
+        .describe(
+          "Conditions that past prints do not record. They were taken to match, so the figures are upper bounds.",
+        ),
+      ineffective: ineffective.describe(
+        "Judged as if the rule were on and saved: in its place, or else last.",
       ),
+      jobs: z
+        .array(
+          z.object({
+            number: z.int(),
+            title: z.string(),
+            at: time,
+            login: z.string().exactOptional(),
+            userName: z.string().exactOptional(),
+          }),
+        )
+        .describe("The newest prints that the rule matched."),
     }),
   },
   "GET /api/v1/rules": {
@@ -160,8 +178,9 @@ export const ruleRoutes = defineRoutes("prices", {
     answer: z.object({
       now: rulesView,
       before: z.array(rulesView),
-      /** The people whom the present rules mention by login. */
-      people: z.array(z.object({ login: z.string(), name: z.string() })),
+      people: z
+        .array(z.object({ login: z.string(), name: z.string() }))
+        .describe("The people whom the present rules mention by login."),
     }),
   },
   "PUT /api/v1/rules": {

@@ -12,8 +12,7 @@ const step = z
   .object({
     topic: z.enum(stepTopics),
     outcome: z.enum(stepOutcomes),
-    /** For a step that refuses or asks, the code of the refusal. */
-    code: z.string(),
+    code: z.string().describe("For a step that refuses or asks, the code of the refusal."),
     facts: z.record(z.string(), z.union([z.string(), z.number()])),
     title: z.string(),
     sentence: z.string(),
@@ -21,39 +20,39 @@ const step = z
   .meta({ id: "ReleaseStep" });
 
 const price = {
-  /** What the purse pays. */
-  price: moneyOut,
+  price: moneyOut.describe("What the purse pays."),
   purse,
-  /** Sides that quotas offer. */
-  offered: z.int(),
+  offered: z.int().describe("Sides that quotas offer."),
 };
 
 const trialView = z
   .object({
     verdict: z.enum(["allowed", "asks", "refused"]),
-    /** The verdict in a few words. */
-    title: z.string(),
-    /** What the print costs the person, or else the first way out, or else why it is refused. */
-    summary: z.string(),
-    /** The code of the refusal or the question, and the sentence that a terminal shows for it. */
-    code: z.string().exactOptional(),
+    title: z.string().describe("The verdict in a few words."),
+    summary: z
+      .string()
+      .describe("What the print costs the person, or else the first way out, or else why it is refused."),
+    code: z
+      .string()
+      .exactOptional()
+      .describe("The code of the refusal or the question, and the sentence that a terminal shows for it."),
     sentence: z.string().exactOptional(),
     queue: z.string().exactOptional(),
-    /** Absent if the print is refused before it has a price. */
-    cost: z.object(price).exactOptional(),
+    cost: z.object(price).exactOptional().describe("Absent if the print is refused before it has a price."),
     steps: z.array(step),
-    /** Changes after which the print is allowed. Each has the steps from the one that refused. */
-    ways: z.array(
-      z.object({
-        way: z.enum(wayNames),
-        pages: z.int().exactOptional(),
-        copies: z.int().exactOptional(),
-        missing: moneyOut.exactOptional(),
-        ...price,
-        sentence: z.string(),
-        steps: z.array(step),
-      }),
-    ),
+    ways: z
+      .array(
+        z.object({
+          way: z.enum(wayNames),
+          pages: z.int().exactOptional(),
+          copies: z.int().exactOptional(),
+          missing: moneyOut.exactOptional(),
+          ...price,
+          sentence: z.string(),
+          steps: z.array(step),
+        }),
+      )
+      .describe("Changes after which the print is allowed. Each has the steps from the one that refused."),
   })
   .meta({ id: "ReleaseTrial" });
 export type TrialView = z.output<typeof trialView>;
@@ -70,13 +69,17 @@ export const trialRoutes = defineRoutes("people", {
     body: z.strictObject({
       login: typedLogin,
       printer: printerName,
-      /** Defaults to a queue of the printer, a pull queue before others. */
-      queue: queueName.exactOptional(),
-      /** Defaults to now. */
-      at: time.min(0).max(latestTime).exactOptional(),
+      queue: queueName
+        .exactOptional()
+        .describe("Defaults to a queue of the printer, a pull queue before others."),
+      at: time.min(0).max(latestTime).exactOptional().describe("Defaults to now."),
       pages: z.int().min(1).max(maxDocumentPages).default(1),
-      /** How many of the pages have colour. */
-      colorPages: z.int().min(0).max(maxDocumentPages).default(0),
+      colorPages: z
+        .int()
+        .min(0)
+        .max(maxDocumentPages)
+        .default(0)
+        .describe("How many of the pages have colour."),
       size: z.enum(trialSizes).default("a4"),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
       copies: z.int().min(1).max(maxTicketCopies).default(1),
