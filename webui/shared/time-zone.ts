@@ -1,5 +1,5 @@
 // Date and time helpers that work in the site's time zone, whatever the browser's is.
-import { omitUndefined } from "./omit-undefined.ts";
+import { defined } from "#domain/defined.ts";
 import { dayMs } from "./time-units.ts";
 
 /**
@@ -33,7 +33,7 @@ export function nextMonday(zone: string | undefined, now: number): string {
 /** Returns the zone's offset from UTC at a given time, in ms. */
 function utcOffsetOf(timeZone: string | undefined, at: number): number {
   const format = new Intl.DateTimeFormat("en-CA", {
-    ...omitUndefined({ timeZone }),
+    ...defined({ timeZone }),
     hourCycle: "h23",
     year: "numeric",
     month: "2-digit",

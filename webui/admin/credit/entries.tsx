@@ -2,6 +2,7 @@
 import { Group, Select, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo } from "react";
+import { defined } from "#domain/defined.ts";
 import type { EntryView } from "#features/credit/routes/entries.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
@@ -10,7 +11,6 @@ import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maximumOf, toSearch } from "#shared/limits.ts";
 import { PageLink } from "#shared/links.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
@@ -35,7 +35,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
   const zone = useZone();
   const entryFilter = useMemo(() => parseFilter(params, search, zone), [params, search, zone]);
   const fetchPage = (before: number | undefined, limit: number) =>
-    callApi("GET /api/v1/ledger/entries", { query: { ...entryFilter, limit, ...omitUndefined({ before }) } });
+    callApi("GET /api/v1/ledger/entries", { query: { ...entryFilter, limit, ...defined({ before }) } });
   const { data, error, fetchNextPage, hasNextPage } = usePages(
     derivedKey("GET /api/v1/ledger/entries", entryFilter),
     (before?: number) => fetchPage(before, pageSize),
@@ -94,7 +94,7 @@ function parseFilter(params: URLSearchParams, search: string, zone: string | und
     return value === undefined ? undefined : Math.abs(value);
   };
   const kind = kinds.find((each) => each === params.get("kind"));
-  return omitUndefined({
+  return defined({
     search: search || undefined,
     kind,
     from: parseLocalTime(zone, params.get("from") ?? ""),

@@ -3,6 +3,7 @@ import { Alert, Autocomplete, Button, SimpleGrid, Stack, Text } from "@mantine/c
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ComponentProps, ReactNode } from "react";
+import { defined } from "#domain/defined.ts";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import type { Answer } from "#shared/api.ts";
@@ -13,7 +14,6 @@ import { type Bound, PasswordField, TextField, verbatim } from "#shared/forms/fo
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { directoryPresets, freeTextFields } from "#words/person-fields.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
@@ -78,7 +78,7 @@ export function DirectoryFields({
     (candidate: Directory) => ({
       body: {
         directory: candidate,
-        ...omitUndefined({
+        ...defined({
           source,
           password: password.value || undefined,
           clientKey: key.clientKey || undefined,
@@ -236,12 +236,12 @@ export function ScheduleFields({ value: schedule, change }: Bound<Directory["sch
         type="time"
         label={say("source.at")}
         value={at ?? ""}
-        change={(at) => change(omitUndefined({ at: at || undefined, everyHours: every }))}
+        change={(at) => change(defined({ at: at || undefined, everyHours: every }))}
       />
       <SelectField
         label={say("source.every")}
         value={String(every ?? "")}
-        change={(value) => change(omitUndefined({ at, everyHours: Number(value) || undefined }))}
+        change={(value) => change(defined({ at, everyHours: Number(value) || undefined }))}
         data={[
           { value: "", label: say("source.every.never") },
           ...intervalHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),

@@ -2,6 +2,7 @@
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -11,7 +12,6 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { toUrlName } from "#shared/names.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
@@ -99,7 +99,7 @@ function DirectoryForm({
         paused,
         version,
         domains: splitList(domains),
-        ...omitUndefined({ password: password || undefined, clientKey: clientKey || undefined }),
+        ...defined({ password: password || undefined, clientKey: clientKey || undefined }),
       },
     }),
     () => done(source ? undefined : naming.name),
@@ -266,7 +266,7 @@ function RemoveSourceButton({ source, done }: { readonly source: SourceView; rea
   const { name, title = name, order, domains, paused, directory, cloud, list, scim } = source;
   const params = { source: name };
   // The key is gone with the source, and a certificate is not saved without it.
-  const options = omitUndefined({ directory: directory && withoutCertificate(directory), cloud, list, scim });
+  const options = defined({ directory: directory && withoutCertificate(directory), cloud, list, scim });
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/sources/{source}", { params })}

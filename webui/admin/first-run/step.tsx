@@ -2,9 +2,9 @@
 import { Button, Group, Radio, Text } from "@mantine/core";
 import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import { defined } from "#domain/defined.ts";
 import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import classes from "./step.module.css";
 import type { StepProps } from "./step-props.ts";
@@ -29,7 +29,7 @@ export function WizardStep({ title, hint, head, back, skip, links, note, actions
   const { say } = useWords();
   return (
     <div className={classes.page}>
-      <PageHead title={title} {...omitUndefined({ hint })}>
+      <PageHead title={title} {...defined({ hint })}>
         {head}
       </PageHead>
       <div className={classes.body}>{children}</div>

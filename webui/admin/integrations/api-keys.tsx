@@ -1,5 +1,6 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
 import { Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { ApiKeyView } from "#features/integrations/routes/api-keys.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
@@ -7,7 +8,6 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
@@ -108,10 +108,8 @@ function NewKeyForm() {
   const { say, labelled } = words;
   const form = useFields({ name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined });
   const { name, scopes, endsAt } = form.values;
-  const add = useApiAction(
-    "POST /api/v1/api-keys",
-    { body: { name, scopes, ...omitUndefined({ endsAt }) } },
-    () => form.setValues({ name: "" }),
+  const add = useApiAction("POST /api/v1/api-keys", { body: { name, scopes, ...defined({ endsAt }) } }, () =>
+    form.setValues({ name: "" }),
   );
   return (
     <Section title={say("key.new")}>

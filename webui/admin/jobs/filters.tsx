@@ -1,11 +1,11 @@
 // Filters by state, printer and day, for a user's timeline and the job history. They are kept in the URL.
 import { Group, Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { defined } from "#domain/defined.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -48,10 +48,10 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
     day,
     set: (name, value) => put({ [name]: value }),
     query: {
-      ...omitUndefined({ state, printer }),
+      ...defined({ state, printer }),
       ...(day === undefined
         ? {}
-        : omitUndefined({ from: parseLocalTime(zone, day), to: startOfNextDay(zone, day) })),
+        : defined({ from: parseLocalTime(zone, day), to: startOfNextDay(zone, day) })),
     },
   };
 }

@@ -1,10 +1,10 @@
 // Filters the job history down to the jobs behind one figure of a report: by dates, by attributes such as
 // department, and by kind of saving.
 import { Group, Pill } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { SavingFilter } from "#features/jobs/routes/jobs.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
 import { fill, isKey } from "#words/index.ts";
 
@@ -44,7 +44,7 @@ export function useReportFilters(): ReportFilters {
       ...Object.fromEntries(
         filterNames.flatMap((name) => (texts[name] === undefined ? [] : [[name, texts[name]]])),
       ),
-      ...omitUndefined({ from: parseLocalTime(zone, from ?? ""), to: startOfNextDay(zone, to ?? "") }),
+      ...defined({ from: parseLocalTime(zone, from ?? ""), to: startOfNextDay(zone, to ?? "") }),
     },
   };
 }

@@ -1,5 +1,6 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "#features/leases/routes.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
@@ -7,7 +8,6 @@ import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { type Language, useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { readAmount } from "#words/format.ts";
 import { readClicks, readSignedClicks } from "#words/money/clicks.ts";
 import { UnusedInput } from "../parts/lists/list-preview.tsx";
@@ -26,7 +26,7 @@ const readFigure = (name: FigureName, text: string): number | undefined =>
 
 const toTexts = (counter: TypedCounter = {}) => mapFigures((name) => String(counter[name] ?? ""));
 const toCounter = (texts: Record<FigureName, string>) =>
-  omitUndefined(mapFigures((name) => readFigure(name, texts[name])));
+  defined(mapFigures((name) => readFigure(name, texts[name])));
 
 const mapPrices = mapperOf(["blackPerThousand", "colorPerThousand", "rent", "refund"]);
 
@@ -51,7 +51,7 @@ const toInvoice = ({ kind, number, from, to, rentFrom, rentTo, black, color, ...
   to,
   black: toCounter(black),
   color: toCounter(color),
-  ...omitUndefined({
+  ...defined({
     number: number.trim() || undefined,
     rentFrom: rentFrom || undefined,
     rentTo: rentTo || undefined,

@@ -3,6 +3,7 @@ import { Button, Fieldset, MultiSelect, NativeSelect, SimpleGrid, Stack, TextInp
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
+import { defined } from "#domain/defined.ts";
 import type { LeaseView } from "#features/leases/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
@@ -10,7 +11,6 @@ import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { type Language, useWords, type Words } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { dayMs } from "#shared/time-units.ts";
 import { readClicks } from "#words/money/clicks.ts";
 import { copiersQuery } from "../copiers/queries.ts";
@@ -71,7 +71,7 @@ const toTerms = ({ pricesFrom: _, ...draft }: Draft): Terms => ({
   ...draft,
   pool: draft.pool.map(({ device, from, to, black, color }) => ({
     device,
-    ...omitUndefined({
+    ...defined({
       from: from || undefined,
       to: to || undefined,
       black: readClicks(black),

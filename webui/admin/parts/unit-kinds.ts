@@ -1,8 +1,8 @@
 // Console URLs and API calls for units: sites, groups, departments and activities, which all share one shape.
 import { queryOptions } from "@tanstack/react-query";
+import { defined } from "#domain/defined.ts";
 import type { UnitChange, UnitView } from "#features/people/routes/units.ts";
 import { callApi } from "#shared/api.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { apiQuery, derivedKey } from "#shared/queries.ts";
 import { fetchAllPages } from "./lists/paging.ts";
 
@@ -36,7 +36,7 @@ export const unitsQuery = (kind: UnitKind) =>
     queryKey: derivedKey(unitsRoute(kind)),
     queryFn: async () => {
       const pages = await fetchAllPages((after?: string) =>
-        callApi(unitsRoute(kind), { query: { limit: 1000, ...omitUndefined({ after }) } }),
+        callApi(unitsRoute(kind), { query: { limit: 1000, ...defined({ after }) } }),
       );
       return { units: pages.flatMap(({ units }) => units) };
     },

@@ -2,6 +2,7 @@
 import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { GuestView } from "#features/people/routes/guests.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -9,7 +10,6 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -50,7 +50,7 @@ function GuestForm() {
     body: {
       endsAt: end,
       ...(name.trim() === "" ? {} : { name: name.trim() }),
-      ...omitUndefined({ credit, creditAs }),
+      ...defined({ credit, creditAs }),
     },
   }));
   const next = (): void => {

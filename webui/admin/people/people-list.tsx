@@ -2,13 +2,13 @@
 import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo, useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxItemsOf, maximumOf, toSearch } from "#shared/limits.ts";
 import { QuotaLeftBar } from "#shared/money/quota-bar.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
@@ -77,7 +77,7 @@ const fetchUserPage = (
       ...narrow,
       sort,
       ...(search === "" ? {} : { search }),
-      ...omitUndefined({ after }),
+      ...defined({ after }),
     },
   });
 

@@ -13,13 +13,13 @@ import {
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
+import { defined } from "#domain/defined.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
@@ -65,7 +65,7 @@ const useTimeline = (login: string, query: Query) =>
           ...query,
           limit: before === undefined && query.state === undefined ? firstPageSize : pageSize,
           live: maxLiveJobs,
-          ...omitUndefined({ before }),
+          ...defined({ before }),
         },
         signal,
       }),

@@ -3,6 +3,7 @@
 import { Button, Group, Stack } from "@mantine/core";
 import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { UnitView } from "#features/people/routes/units.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
@@ -10,7 +11,6 @@ import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
@@ -51,7 +51,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
 /** Adds users to a site, group, department or activity, or removes them from it, and offers an undo. */
 function useMembership({ kind, name, title }: UnitView, done: () => void, asks: boolean) {
   const words = useWords();
-  const unitLabel = unitTitle({ name, ...omitUndefined({ title }) });
+  const unitLabel = unitTitle({ name, ...defined({ title }) });
   const send = (act: MembershipAction, users: readonly string[], key: string) =>
     callApi("POST /api/v1/users/acts", {
       body: { users: [...users], what: { act, kind, unit: name, asks } },

@@ -1,11 +1,12 @@
 // Page that lists who printed without an account. Those with money left come first.
+
+import { defined } from "#domain/defined.ts";
 import type { VisitorView } from "#features/people/routes/visits.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { toSearch } from "#shared/limits.ts";
 import { PageLink } from "#shared/links.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
@@ -65,7 +66,7 @@ export function VisitorsPage() {
     sort: `${sort?.down === false ? "" : "-"}${sort?.key === "endsAt" ? "endsAt" : "left"}`,
   } as const;
   const fetchPage = (after?: string) =>
-    callApi("GET /api/v1/visitors", { query: { ...query, ...omitUndefined({ after }) } });
+    callApi("GET /api/v1/visitors", { query: { ...query, ...defined({ after }) } });
   const { data, error, fetchNextPage, hasNextPage } = usePages(
     derivedKey("GET /api/v1/visitors", query),
     fetchPage,

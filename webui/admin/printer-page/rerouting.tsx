@@ -3,6 +3,7 @@ import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconArrowsExchange } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { ReroutedJobView, ReroutingPlanView } from "#features/jobs/routes/rerouting.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -10,14 +11,13 @@ import { CheckboxField } from "#shared/forms/choices.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { apiQuery } from "#shared/queries.ts";
 import { withPrice } from "#words/money/offered-pages.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 
 const planQuery = (printer: string, to?: string) =>
-  apiQuery("GET /api/v1/printers/{printer}/rerouting", { params: { printer }, query: omitUndefined({ to }) });
+  apiQuery("GET /api/v1/printers/{printer}/rerouting", { params: { printer }, query: defined({ to }) });
 
 /** The drawer stays open when no job is left, since it shows the result. */
 export function Rerouting({

@@ -3,6 +3,7 @@ import { Button, Group, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
+import { defined } from "#domain/defined.ts";
 import type { AuditEntry, AuditPage } from "#features/reports/routes/audit.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
@@ -13,7 +14,6 @@ import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError, StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { derivedKey } from "#shared/queries.ts";
 import { ChangeDetails } from "../parts/change-details.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
@@ -60,7 +60,7 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
   const { data, error, fetchNextPage, hasNextPage, isFetchingNextPage } = usePages(
     derivedKey(`GET /api/v1/audit/${list}`, address),
     (before: number | undefined, signal: AbortSignal): Promise<AuditPage> =>
-      callApi(`GET /api/v1/audit/${list}`, { query: { ...filter, ...omitUndefined({ before }) }, signal }),
+      callApi(`GET /api/v1/audit/${list}`, { query: { ...filter, ...defined({ before }) }, signal }),
   );
   const entries = data?.pages.flatMap((page) => page.entries);
   return (

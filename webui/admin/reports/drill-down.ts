@@ -1,6 +1,7 @@
 // Builds the link from a figure in a report to the jobs, ledger entries or faults that it sums up.
+
+import { defined } from "#domain/defined.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { reportJobsUrl } from "../parts/urls.ts";
 import { reportUrl } from "./report-address.ts";
 
@@ -32,7 +33,7 @@ export function buildDrillDownUrl(
   if (by === "device") {
     const [kind = "", ...name] = row.key.split(" ");
     const device = isTotal ? {} : { [kind]: name.join(" ") };
-    return reportUrl("alerts", { ...query, ...device, ...omitUndefined({ cause }), from, to });
+    return reportUrl("alerts", { ...query, ...device, ...defined({ cause }), from, to });
   }
   if (by === "transaction") {
     const [kind = ""] = row.key.split(" ");
@@ -45,7 +46,7 @@ export function buildDrillDownUrl(
     ),
   );
   return reportJobsUrl(
-    { ...filters, ...(isTotal ? {} : { [by]: row.key }), ...omitUndefined({ saved }) },
+    { ...filters, ...(isTotal ? {} : { [by]: row.key }), ...defined({ saved }) },
     { from, to },
   );
 }

@@ -2,6 +2,7 @@
 import { Button, FileButton, Group, Input, Paper, Skeleton, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
+import { defined } from "#domain/defined.ts";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -10,7 +11,6 @@ import { useWords } from "#shared/languages/words.tsx";
 import { establishmentQuery, Mark } from "#shared/layout/establishment-mark.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { setAnswer } from "#shared/queries.ts";
 import { sayAt } from "#words/index.ts";
 import type { PlaceKind } from "#words/place-kinds.ts";
@@ -39,7 +39,7 @@ interface Values {
 const toValues = ({ name = "", subtitle = "", streetAddress, version }: EstablishmentView): Values => ({
   name,
   subtitle,
-  ...omitUndefined({ streetAddress }),
+  ...defined({ streetAddress }),
   logo: undefined,
   version,
 });
@@ -165,7 +165,7 @@ function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: 
       </Input.Wrapper>
       {(name.trim() !== "" || logo) && (
         <Paper withBorder p="md" role="group" aria-label={say("establishment.preview")}>
-          <Mark establishment={{ name, subtitle, ...omitUndefined({ logo }) }} size={56} isStacked />
+          <Mark establishment={{ name, subtitle, ...defined({ logo }) }} size={56} isStacked />
         </Paper>
       )}
       <ProblemNotice error={save.error} />

@@ -2,6 +2,7 @@
 import { Anchor, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import type { LocaleView } from "#features/settings/routes/place.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
@@ -9,7 +10,6 @@ import { bindParts } from "#shared/forms/fields.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import {
   formatHoursOn,
@@ -162,7 +162,7 @@ function HoursForm({ saved, site, whenClosed, close }: HoursFormProps) {
     from: "08:00",
     to: "18:00",
     days: [1, 2, 3, 4, 5],
-    ...omitUndefined({ site }),
+    ...defined({ site }),
   };
   return (
     <FactForm

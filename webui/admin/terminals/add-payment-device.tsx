@@ -2,6 +2,7 @@
 import { Button, Group, Radio, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { PaymentKind, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -10,7 +11,6 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { atBoxOf, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
 import { CoinLineFields, PaymentFields } from "./payment-fields.tsx";
@@ -110,7 +110,7 @@ function NewDeviceForm({ terminal, kind, close }: FormProps) {
   const body = {
     ...chosen?.body,
     kind,
-    ...omitUndefined({ options, address: chosen?.way === "network" ? address : undefined }),
+    ...defined({ options, address: chosen?.way === "network" ? address : undefined }),
   };
   const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",

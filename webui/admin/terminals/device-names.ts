@@ -1,8 +1,9 @@
 // How the console names a terminal's devices, to people and to the box.
+
+import { defined } from "#domain/defined.ts";
 import type { PluggedInView } from "#features/terminals/routes/readers.ts";
 import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import type { Words } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 
 export const paymentKinds = ["cash", "card-terminal", "vending", "dispenser"] as const;
 
@@ -11,11 +12,11 @@ export const toNewDevice = ({ driver, kind, vendorId, productId, serialNumber, p
   driver,
   vendorId,
   productId,
-  ...omitUndefined({ serialNumber, port, kind: paymentKinds.find((each) => each === kind) }),
+  ...defined({ serialNumber, port, kind: paymentKinds.find((each) => each === kind) }),
 });
 
 /** Returns the part of a request that sends it on to the box of a device or of a terminal. */
-export const atBoxOf = ({ box }: { readonly box?: string }) => ({ query: omitUndefined({ box }) });
+export const atBoxOf = ({ box }: { readonly box?: string }) => ({ query: defined({ box }) });
 
 const tones = { ready: "ready", absent: "cutoff", failed: "needs", unknown: "unknown" } as const;
 

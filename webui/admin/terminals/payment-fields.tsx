@@ -1,11 +1,11 @@
 // The fields for the options of each kind of payment device.
 import { Button, Checkbox, Group, NumberInput, Stack, TextInput } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { PaymentDeviceView, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import type { Bound } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { formatAmount, readAmount } from "#words/format.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 
@@ -85,7 +85,7 @@ function Hoppers({ options: { hoppers = [] }, set }: OptionsProps) {
             description={say("payment-device.hopper.coin.hint")}
             first={coin}
             onAmount={(amount) =>
-              set({ hoppers: hoppers.with(index, { ...hopper, ...omitUndefined({ coin: amount }) }) })
+              set({ hoppers: hoppers.with(index, { ...hopper, ...defined({ coin: amount }) }) })
             }
           />
           <Button

@@ -1,13 +1,13 @@
 // Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
 import { Alert, Text } from "@mantine/core";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
 type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;
@@ -25,7 +25,7 @@ export function DepositForm({ till, close }: Props) {
   const form = useFields(initialAmounts);
   const deposit = useApiAction(
     "POST /api/v1/tills/{till}/deposits",
-    { params: { till: till.name }, body: omitUndefined(form.values) },
+    { params: { till: till.name }, body: defined(form.values) },
     close,
   );
   return (
@@ -59,7 +59,7 @@ export function CountForm({ till, close }: Props) {
     "POST /api/v1/tills/{till}/count",
     {
       params: { till: till.name },
-      body: omitUndefined({ ...amounts, left: left ?? (till.automatic ? 0 : undefined) }),
+      body: defined({ ...amounts, left: left ?? (till.automatic ? 0 : undefined) }),
     },
     { onSuccess: close, toast: () => say(`${texts}.count.done`, { amount: money(counted) }) },
   );

@@ -2,6 +2,7 @@
 // program.
 import { Button, Group, NumberInput, Stack } from "@mantine/core";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
+import { defined } from "#domain/defined.ts";
 import type { VoucherBatchView } from "#features/vouchers/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -10,7 +11,6 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
 import { maximumOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
@@ -77,7 +77,7 @@ function BatchForm() {
       title: title.trim(),
       amount: amount ?? 0,
       count: Number(count),
-      ...omitUndefined({ endsAt, creditAs }),
+      ...defined({ endsAt, creditAs }),
     },
   });
   if (create.data) return <MadeBatch batch={create.data.batch} />;

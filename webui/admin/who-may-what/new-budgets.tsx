@@ -1,12 +1,12 @@
 // The table in which departments get their budgets at once, in the setup wizard and in the console.
 import { Anchor, Checkbox, TextInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
+import { defined } from "#domain/defined.ts";
 import type { UnbudgetedView } from "#features/who-may-what/routes/budgets.ts";
 import { callApi } from "#shared/api.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxItemsOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import { foldForSearch } from "#words/index.ts";
 import { Section } from "../parts/frame/section.tsx";
@@ -84,7 +84,7 @@ export function useNewBudgets({
       const waiting = ticked.map(({ name, amount, manager }) => ({
         name,
         refill: { way: "fill-up", amount, span: "year" } as const,
-        ...omitUndefined({ manager }),
+        ...defined({ manager }),
       }));
       for (let first = waiting.shift(); first; first = waiting.shift()) {
         const { name, ...own } = first;

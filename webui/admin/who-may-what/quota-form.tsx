@@ -1,12 +1,12 @@
 // The form that sets the quota of a person, a group, a department or an activity.
 import { SimpleGrid } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { useAsOpened, WordForm } from "./cards/sentence.tsx";
@@ -39,7 +39,7 @@ export function QuotaForm({ owner, offers, isDeferred }: FormProps) {
   const { limits, sheets, span, pays, now } = form.values;
   const params = { kind: owner.kind ?? "group", name: quota?.name ?? owner.name } as const;
   const offer = pays === "cap" ? {} : { offered: true, beyond: pays };
-  const body = { ...omitUndefined(limits), sheets, span, now, ...offer, version: quota?.version ?? 0 };
+  const body = { ...defined(limits), sheets, span, now, ...offer, version: quota?.version ?? 0 };
   const isEmpty = Object.values(limits).every((limit) => limit === undefined);
   return (
     <WordForm

@@ -1,11 +1,11 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
 import { Group, Skeleton, Stack } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { QuotaBar } from "#shared/money/quota-bar.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import { describeLimits } from "#words/printing/print-terms.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -33,7 +33,7 @@ export function QuotaSection({ kind, name }: QuotaOwnerProps) {
             value={ownQuota ? `${describeLimits(words, ownQuota)} ${say(`may.quota.${ownQuota.span}`)}` : "–"}
             edit={(close) => (
               <CloseContext value={close}>
-                <QuotaForm isDeferred owner={{ kind, name, ...omitUndefined({ quota: ownQuota }) }} />
+                <QuotaForm isDeferred owner={{ kind, name, ...defined({ quota: ownQuota }) }} />
               </CloseContext>
             )}
           />

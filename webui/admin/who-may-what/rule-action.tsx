@@ -1,12 +1,12 @@
 // The line of a print rule's action: which one it is, its terms, and where it works only in part.
 import { Select } from "@mantine/core";
 import { useContext } from "react";
+import { defined } from "#domain/defined.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { fill, isKey } from "#words/index.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
@@ -161,7 +161,7 @@ function PrinterField({ value, change }: Bound<string>) {
 function MessageFields({ value: action, change }: Bound<ActionOf<"watermark" | "refuse" | "ask">>) {
   const { say } = useWords();
   const isWatermark = action.do === "watermark";
-  const put = (terms: object): void => change(omitUndefined({ ...action, ...terms }));
+  const put = (terms: object): void => change(defined({ ...action, ...terms }));
   return (
     <>
       <TextField

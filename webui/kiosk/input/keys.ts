@@ -1,8 +1,8 @@
 // Sends touches and keypad keys to the box, in order. The box decides what each means.
 import { createContext, useContext, useLayoutEffect, useState } from "react";
+import { defined } from "#domain/defined.ts";
 import { callApi } from "#shared/api.ts";
 import { maxLengthOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import type { KioskTouch } from "../screens.ts";
 
 /** Sends keypad keys, or a touch that names its choice. */
@@ -33,7 +33,7 @@ export function createPress(cards: () => number | undefined): Press {
   const send = async (): Promise<void> => {
     sending = true;
     for (let input = queued.shift(); input !== undefined; input = queued.shift()) {
-      const seen = omitUndefined({ cards: cardsAtPress });
+      const seen = defined({ cards: cardsAtPress });
       const sent =
         typeof input === "string"
           ? callApi("POST /api/v1/kiosk/keys", { body: { keys: input, ...seen } })

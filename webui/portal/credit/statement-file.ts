@@ -1,8 +1,9 @@
 // Exports a user's full statement or print history as CSV.
+
+import { defined } from "#domain/defined.ts";
 import type { MyEndedJobView, MyStatementRow } from "#features/jobs/routes/my-history.ts";
 import { callApi } from "#shared/api.ts";
 import type { Words } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { type Cell, toCsv } from "#shared/tables/csv.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
@@ -22,7 +23,7 @@ async function fetchAllPages<R extends { readonly id: string }>(
 ): Promise<readonly R[]> {
   const all: R[] = [];
   for (let before: string | undefined; ; ) {
-    const rows = await fetchPage({ ...omitUndefined({ before }), limit: pageSize });
+    const rows = await fetchPage({ ...defined({ before }), limit: pageSize });
     all.push(...rows);
     onProgress(all.length);
     before = rows.at(-1)?.id;

@@ -1,10 +1,10 @@
 // Says what a job lacks at a printer, with a button for each change after which it would print.
 import { Alert, Button, Stack, Text } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import type { MyJobView, WayView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { useApi } from "#shared/queries.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
 import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
@@ -45,7 +45,7 @@ export function WaysOut({ job, place, fixed }: Props) {
   });
   const { mutate, error, isPending } = useApiAction(
     "PATCH /api/v1/me/jobs/{job}",
-    (change: NonNullable<WayView["change"]>) => ({ params, body: omitUndefined(change) }),
+    (change: NonNullable<WayView["change"]>) => ({ params, body: defined(change) }),
     { refetch: "awaited" },
   );
   if (!data?.ways.length) return null;

@@ -3,13 +3,13 @@ import { Button, Group, Stack, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import { ListColumns, RefusedRows, UnusedInput } from "#admin/parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "#admin/parts/lists/list-upload.tsx";
+import { defined } from "#domain/defined.ts";
 import type { PriceFieldName, PriceListPreview } from "#features/lists/routes/imports.ts";
 import type { PriceView } from "#features/printers/routes/prices.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { formatSizePrices } from "#words/money/size-prices.ts";
 import { usePrices } from "../queries.ts";
 import { withRemovals } from "./price-facts.ts";
@@ -114,7 +114,7 @@ type ListedPrice = PriceListPreview["prices"][number];
 const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
   callApi("PUT /api/v1/prices/{price}", {
     params: { price: name },
-    body: { ...prices, sizes: { ...prices.sizes, ...omitUndefined({ a3 }) } },
+    body: { ...prices, sizes: { ...prices.sizes, ...defined({ a3 }) } },
   });
 
 /** Undoes the import of one price profile: restores its previous prices, or deletes it if it was new. */

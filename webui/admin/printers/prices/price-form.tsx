@@ -9,6 +9,7 @@ import { Facts } from "#admin/parts/facts.tsx";
 import { NameInput } from "#admin/parts/inputs/name-input.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
+import { defined } from "#domain/defined.ts";
 import type { PriceView } from "#features/printers/routes/prices.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -18,7 +19,6 @@ import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { nextMonday } from "#shared/time-zone.ts";
 import type { PlainPrices } from "#words/money/price-samples.ts";
 import { FactorInput } from "./factor-input.tsx";
@@ -115,7 +115,7 @@ function toPrices({
 /** The prices for examples, while some fields may be empty. */
 function toSamplePrices(draft: Draft): PlainPrices {
   const { mono = 0, color = 0, a3 = 1000, a5 = 1000, duplex = 1000, sheet = 0, moreSizes, tariff } = draft;
-  return { mono, color, duplex, sheet, tariff, sizes: { ...omitUndefined(moreSizes.factors), a3, a5 } };
+  return { mono, color, duplex, sheet, tariff, sizes: { ...defined(moreSizes.factors), a3, a5 } };
 }
 
 export function PriceForm({ price, name: initialName = "", done }: Props) {

@@ -1,8 +1,8 @@
 // Price profile fields for sizes other than A3 to A5, and for large formats by area or by length.
 import { CloseButton, Fieldset, Select, SimpleGrid, Stack } from "@mantine/core";
+import { defined } from "#domain/defined.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { paperNames, sizeLabel } from "#words/money/size-prices.ts";
 import { FactorInput } from "./factor-input.tsx";
 import type { PriceFacts } from "./price-facts.ts";
@@ -28,7 +28,7 @@ export function toSizePrices({
   color,
 }: SizeDraft): Pick<PriceFacts, "sizes" | "largeFormat"> | undefined {
   if (Object.values(factors).includes(undefined)) return undefined;
-  const sizes = omitUndefined(factors);
+  const sizes = defined(factors);
   if (by === "none") return { sizes };
   return mono === undefined || color === undefined ? undefined : { sizes, largeFormat: { by, mono, color } };
 }

@@ -2,10 +2,10 @@
 // factors give.
 import { Button, Fieldset, Table } from "@mantine/core";
 import { useState } from "react";
+import { defined } from "#domain/defined.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { formatAmount } from "#words/format.ts";
 import {
   findSidePrice,
@@ -52,7 +52,7 @@ export function TariffTable({ prices, change }: Props) {
           disabled={size === "a4" && !isDuplex}
           rightSection={null}
           first={own}
-          onAmount={(amount) => change(omitUndefined({ ...tariff, [key]: amount }))}
+          onAmount={(amount) => change(defined({ ...tariff, [key]: amount }))}
         />
       </Table.Td>
     );

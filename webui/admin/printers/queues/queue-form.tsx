@@ -7,6 +7,7 @@ import { RadioField } from "#admin/parts/inputs/radio-field.tsx";
 import { usePermissions } from "#admin/parts/permissions.tsx";
 import { queueModes } from "#admin/parts/queue-modes.ts";
 import { RemoveButton } from "#admin/parts/remove.tsx";
+import { defined } from "#domain/defined.ts";
 import type { QueueDriverView } from "#features/printers/routes/drivers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
@@ -18,7 +19,6 @@ import { type Bound, FormFoot } from "#shared/forms/form.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxItemsOf } from "#shared/limits.ts";
-import { omitUndefined } from "#shared/omit-undefined.ts";
 import { PrintersSelect } from "../printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
@@ -58,7 +58,7 @@ export const putQueue = (
       printers: queue.printers,
       least: queue.least,
       makeDefault: queue.default,
-      ...omitUndefined({
+      ...defined({
         title: queue.title,
         trustedComputers: queue.trustedComputers,
         release: queue.release,
