@@ -1,4 +1,4 @@
-// What each make's English manual calls the fields of its LDAP form. `docs/devices.md` names the manuals. A
+// What each make's English manual calls the fields of its LDAP form. `docs/tried.md` names the manuals. A
 // field whose name was not found there is left out, and is shown under Quoin's own name.
 import type { PanelMake } from "#domain/printers/copier-panel.ts";
 
