@@ -37,7 +37,7 @@ export const services = {
   "patrons.test": "Run the test",
   "patrons.pin": "Card's PIN",
   "patrons.card.unchecked":
-    "This card signs in with any PIN, because the library system checks none. Whoever knows its number can spend its credit and print its documents.",
+    "This card signs in with any PIN, because the library system checks none. Anyone who knows its number can use its credit and documents.",
   "patrons.card.right": "The test card signs in, and a wrong PIN is refused.",
   "patrons.card.blocked": "The test card's PIN is right, but a block stops it from printing.",
   "patrons.card.wrong": "The test card's number or PIN is wrong. Type them again.",
