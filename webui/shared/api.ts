@@ -1,8 +1,8 @@
 // Typed client for the box's API. It uses only the contract's types, so a wrong route, body or response fails
 // to compile.
 import type { Contract, RouteName } from "#contract.ts";
-import { defined } from "#domain/defined.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
+import { defined } from "#words/defined.ts";
 import { withProof } from "./sign-in/reauthentication.ts";
 
 /** An error response from the box (RFC 9457), with a message meant for users. */

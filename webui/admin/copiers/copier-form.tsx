@@ -2,7 +2,6 @@
 // manufacturer profile.
 import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { defined } from "#domain/defined.ts";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -13,6 +12,7 @@ import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/inputs/name-input.tsx";
 import { useIsInReach } from "../parts/permissions.tsx";

@@ -2,7 +2,6 @@
 import { Group, Select, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo } from "react";
-import { defined } from "#domain/defined.ts";
 import type { EntryView } from "#features/credit/routes/entries.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
@@ -15,6 +14,7 @@ import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
+import { defined } from "#words/defined.ts";
 import { readAmount } from "#words/format.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 import { purseLabel } from "#words/money/purses.ts";

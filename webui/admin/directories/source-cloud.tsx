@@ -3,12 +3,12 @@
 import { Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { defined } from "#domain/defined.ts";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { bindParts } from "#shared/forms/fields.ts";
 import { TextField, verbatim } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { googleDirectoryScopes } from "#words/problems/cloud-permissions.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/settings/cloud-secrets.tsx";

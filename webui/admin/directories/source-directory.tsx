@@ -3,7 +3,6 @@ import { Alert, Autocomplete, Button, SimpleGrid, Stack, Text } from "@mantine/c
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ComponentProps, ReactNode } from "react";
-import { defined } from "#domain/defined.ts";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import type { Answer } from "#shared/api.ts";
@@ -14,6 +13,7 @@ import { type Bound, PasswordField, TextField, verbatim } from "#shared/forms/fo
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { directoryPresets, freeTextFields } from "#words/person-fields.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";

@@ -2,7 +2,6 @@
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -12,6 +11,7 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { toUrlName } from "#shared/names.ts";
+import { defined } from "#words/defined.ts";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";

@@ -2,9 +2,9 @@
 import { Button, Group, Radio, Text } from "@mantine/core";
 import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { defined } from "#domain/defined.ts";
 import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import classes from "./step.module.css";
 import type { StepProps } from "./step-props.ts";

@@ -1,6 +1,5 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
 import { Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { ApiKeyView } from "#features/integrations/routes/api-keys.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
@@ -12,6 +11,7 @@ import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";

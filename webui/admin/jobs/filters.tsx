@@ -1,12 +1,12 @@
 // Filters by state, printer and day, for a user's timeline and the job history. They are kept in the URL.
 import { Group, Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { defined } from "#domain/defined.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
+import { defined } from "#words/defined.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
 

@@ -1,11 +1,11 @@
 // Filters the job history down to the jobs behind one figure of a report: by dates, by attributes such as
 // department, and by kind of saving.
 import { Group, Pill } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { SavingFilter } from "#features/jobs/routes/jobs.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords, useZone, type Words } from "#shared/languages/words.tsx";
 import { parseLocalTime, startOfNextDay } from "#shared/time-zone.ts";
+import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
 
 const jobAttributes = ["department", "activity", "group", "format", "source"] as const;

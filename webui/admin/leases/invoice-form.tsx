@@ -1,6 +1,5 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "#features/leases/routes.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
@@ -8,6 +7,7 @@ import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { type Language, useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { readAmount } from "#words/format.ts";
 import { readClicks, readSignedClicks } from "#words/money/clicks.ts";
 import { UnusedInput } from "../parts/lists/list-preview.tsx";

@@ -3,7 +3,6 @@ import { Button, Fieldset, MultiSelect, NativeSelect, SimpleGrid, Stack, TextInp
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
-import { defined } from "#domain/defined.ts";
 import type { LeaseView } from "#features/leases/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
@@ -12,6 +11,7 @@ import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { type Language, useWords, type Words } from "#shared/languages/words.tsx";
 import { dayMs } from "#shared/time-units.ts";
+import { defined } from "#words/defined.ts";
 import { readClicks } from "#words/money/clicks.ts";
 import { copiersQuery } from "../copiers/queries.ts";
 import { VersionedForm } from "../parts/conflict.tsx";

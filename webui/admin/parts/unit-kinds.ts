@@ -1,9 +1,9 @@
 // Console URLs and API calls for units: sites, groups, departments and activities, which all share one shape.
 import { queryOptions } from "@tanstack/react-query";
-import { defined } from "#domain/defined.ts";
 import type { UnitChange, UnitView } from "#features/people/routes/units.ts";
 import { callApi } from "#shared/api.ts";
 import { apiQuery, derivedKey } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { fetchAllPages } from "./lists/paging.ts";
 
 export type UnitKind = UnitView["kind"];

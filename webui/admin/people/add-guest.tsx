@@ -2,7 +2,6 @@
 import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { GuestView } from "#features/people/routes/guests.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -11,6 +10,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
+import { defined } from "#words/defined.ts";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";

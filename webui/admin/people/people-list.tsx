@@ -2,7 +2,6 @@
 import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo, useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
 import { type ApiInput, callApi } from "#shared/api.ts";
@@ -12,6 +11,7 @@ import { QuotaLeftBar } from "#shared/money/quota-bar.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
+import { defined } from "#words/defined.ts";
 import { fetchAllPages, usePages } from "../parts/lists/paging.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";

@@ -13,7 +13,6 @@ import {
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
-import { defined } from "#domain/defined.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { callApi } from "#shared/api.ts";
@@ -22,6 +21,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
+import { defined } from "#words/defined.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
 import { usePages } from "../parts/lists/paging.ts";

@@ -3,7 +3,6 @@
 import { Button, Group, Stack } from "@mantine/core";
 import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { UnitView } from "#features/people/routes/units.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useAction } from "#shared/actions.ts";
@@ -11,6 +10,7 @@ import { callApi, newIdempotencyKey } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";

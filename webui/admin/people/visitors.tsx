@@ -1,6 +1,5 @@
 // Page that lists who printed without an account. Those with money left come first.
 
-import { defined } from "#domain/defined.ts";
 import type { VisitorView } from "#features/people/routes/visits.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
@@ -10,6 +9,7 @@ import { PageLink } from "#shared/links.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { useTableView } from "#shared/tables/table-view.ts";
+import { defined } from "#words/defined.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { fetchAllPages, usePages } from "../parts/lists/paging.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";

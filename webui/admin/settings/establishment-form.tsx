@@ -2,7 +2,6 @@
 import { Button, FileButton, Group, Input, Paper, Skeleton, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import { defined } from "#domain/defined.ts";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -12,6 +11,7 @@ import { establishmentQuery, Mark } from "#shared/layout/establishment-mark.tsx"
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { setAnswer } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { sayAt } from "#words/index.ts";
 import type { PlaceKind } from "#words/place-kinds.ts";
 import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-file.ts";

@@ -2,7 +2,6 @@
 import { Anchor, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import type { LocaleView } from "#features/settings/routes/place.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
@@ -22,6 +21,7 @@ import {
   toLocalTime,
   weekdays,
 } from "#words/calendar.ts";
+import { defined } from "#words/defined.ts";
 import { FactForm } from "../parts/facts.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";

@@ -2,7 +2,6 @@
 import { Button, Group, Radio, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { PaymentKind, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -11,6 +10,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { atBoxOf, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
 import { CoinLineFields, PaymentFields } from "./payment-fields.tsx";

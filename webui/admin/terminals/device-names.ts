@@ -1,9 +1,9 @@
 // How the console names a terminal's devices, to people and to the box.
 
-import { defined } from "#domain/defined.ts";
 import type { PluggedInView } from "#features/terminals/routes/readers.ts";
 import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import type { Words } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 
 export const paymentKinds = ["cash", "card-terminal", "vending", "dispenser"] as const;
 

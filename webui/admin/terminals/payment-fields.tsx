@@ -1,11 +1,11 @@
 // The fields for the options of each kind of payment device.
 import { Button, Checkbox, Group, NumberInput, Stack, TextInput } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { PaymentDeviceView, PaymentOptions } from "#features/terminals/routes/payment-options.ts";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import type { Bound } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { formatAmount, readAmount } from "#words/format.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 

@@ -1,13 +1,13 @@
 // Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
 import { Alert, Text } from "@mantine/core";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
 type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;

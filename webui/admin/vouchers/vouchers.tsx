@@ -2,7 +2,6 @@
 // program.
 import { Button, Group, NumberInput, Stack } from "@mantine/core";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
-import { defined } from "#domain/defined.ts";
 import type { VoucherBatchView } from "#features/vouchers/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -13,6 +12,7 @@ import { ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
 import { maximumOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
+import { defined } from "#words/defined.ts";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Aside, AsideButton, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";

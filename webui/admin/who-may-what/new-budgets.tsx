@@ -1,13 +1,13 @@
 // The table in which departments get their budgets at once, in the setup wizard and in the console.
 import { Anchor, Checkbox, TextInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { UnbudgetedView } from "#features/who-may-what/routes/budgets.ts";
 import { callApi } from "#shared/api.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { maxItemsOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { foldForSearch } from "#words/index.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";

@@ -1,12 +1,12 @@
 // The form that sets the quota of a person, a group, a department or an activity.
 import { SimpleGrid } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { QuotaView } from "#features/who-may-what/routes/quotas.ts";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
 import { useAsOpened, WordForm } from "./cards/sentence.tsx";

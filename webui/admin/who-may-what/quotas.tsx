@@ -1,12 +1,12 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
 import { Group, Skeleton, Stack } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { QuotaBar } from "#shared/money/quota-bar.tsx";
 import { useApi } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { describeLimits } from "#words/printing/print-terms.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";

@@ -1,12 +1,12 @@
 // The line of a print rule's action: which one it is, its terms, and where it works only in part.
 import { Select } from "@mantine/core";
 import { useContext } from "react";
-import { defined } from "#domain/defined.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
 import { type Bound, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";

@@ -1,8 +1,8 @@
 // Sends touches and keypad keys to the box, in order. The box decides what each means.
 import { createContext, useContext, useLayoutEffect, useState } from "react";
-import { defined } from "#domain/defined.ts";
 import { callApi } from "#shared/api.ts";
 import { maxLengthOf } from "#shared/limits.ts";
+import { defined } from "#words/defined.ts";
 import type { KioskTouch } from "../screens.ts";
 
 /** Sends keypad keys, or a touch that names its choice. */

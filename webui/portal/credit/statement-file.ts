@@ -1,10 +1,10 @@
 // Exports a user's full statement or print history as CSV.
 
-import { defined } from "#domain/defined.ts";
 import type { MyEndedJobView, MyStatementRow } from "#features/jobs/routes/my-history.ts";
 import { callApi } from "#shared/api.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import { type Cell, toCsv } from "#shared/tables/csv.ts";
+import { defined } from "#words/defined.ts";
 import { movementLabelOf } from "#words/money/movement-label.ts";
 import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
 

@@ -1,11 +1,11 @@
 // Says what a job lacks at a printer, with a button for each change after which it would print.
 import { Alert, Button, Stack, Text } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import type { MyJobView, WayView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { defined } from "#words/defined.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
 import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 

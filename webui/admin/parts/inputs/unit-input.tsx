@@ -3,11 +3,11 @@
 import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
+import { defined } from "#words/defined.ts";
 import { useClassChoices } from "../class-groups.ts";
 import type { UnitKind } from "../unit-kinds.ts";
 import { useUnitNames } from "../unit-names.ts";

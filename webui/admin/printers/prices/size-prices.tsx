@@ -1,8 +1,8 @@
 // Price profile fields for sizes other than A3 to A5, and for large formats by area or by length.
 import { CloseButton, Fieldset, Select, SimpleGrid, Stack } from "@mantine/core";
-import { defined } from "#domain/defined.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { defined } from "#words/defined.ts";
 import { paperNames, sizeLabel } from "#words/money/size-prices.ts";
 import { FactorInput } from "./factor-input.tsx";
 import type { PriceFacts } from "./price-facts.ts";

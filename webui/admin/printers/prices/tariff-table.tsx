@@ -2,10 +2,10 @@
 // factors give.
 import { Button, Fieldset, Table } from "@mantine/core";
 import { useState } from "react";
-import { defined } from "#domain/defined.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { defined } from "#words/defined.ts";
 import { formatAmount } from "#words/format.ts";
 import {
   findSidePrice,
