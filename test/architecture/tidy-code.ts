@@ -268,6 +268,48 @@ const fieldsDescribed = createNodeRule(
       : undefined,
 );
 
+/** Returns the comparisons that must all hold for a poll's result to end a wait. */
+function listConditions(node: ts.Node | undefined): ts.BinaryExpression[] {
+  if (node === undefined) return [];
+  if (ts.isParenthesizedExpression(node) || ts.isReturnStatement(node))
+    return listConditions(node.expression);
+  if (ts.isBlock(node)) return listConditions(node.statements.at(-1));
+  if (ts.isConditionalExpression(node))
+    return node.whenFalse.getText() === "undefined" ? listConditions(node.condition) : [];
+  if (!ts.isBinaryExpression(node)) return [];
+  const operator = node.operatorToken.getText();
+  if (operator === "&&") return [node.left, node.right].flatMap(listConditions);
+  if (operator === "||") return node.right.getText() === "undefined" ? listConditions(node.left) : [];
+  return [node];
+}
+
+/** Tells whether the node is a call such as `until("…", () => read() === 3)`. */
+function waitsForValue(node: ts.CallExpression): boolean {
+  if (!/\b(until|waitUntil|passUntil|eventually)$/.test(node.expression.getText())) return false;
+  const poll = node.arguments.filter(ts.isArrowFunction).find(({ parameters }) => parameters.length === 0);
+  return listConditions(poll?.body).some(
+    ({ operatorToken, right }) => operatorToken.getText() === "===" && right.getText() !== "undefined",
+  );
+}
+
+/** Tells whether the node is a call such as `page.getByText("0,30 €").waitFor()`. */
+const waitsForAmount = (node: ts.CallExpression): boolean =>
+  ts.isPropertyAccessExpression(node.expression) &&
+  node.expression.name.text === "waitFor" &&
+  node.arguments.length === 0 &&
+  /(?<![\d.])\d+\\?[.,]\d\d(?!\d|\\?\.\d)/.test(node.expression.getText());
+
+const noWaitForRightValue = createNodeRule(
+  "no-wait-for-right-value",
+  "A wrong value would count as lateness and get a second try. Use `untilEqual` or `waitForAmount`, or wait until something has happened and then assert what.",
+  (path) => /^test\/(e2e|daemon|cluster|devices|config|webui|image)\//.test(path),
+  (node) => {
+    if (!ts.isCallExpression(node)) return undefined;
+    if (waitsForValue(node)) return "compares with the right value inside a wait";
+    return waitsForAmount(node) ? "waits for the right amount" : undefined;
+  },
+);
+
 export const codeRules: readonly TidyRule[] = [
   headerLine,
   fileLength,
@@ -282,4 +324,5 @@ export const codeRules: readonly TidyRule[] = [
   turnsFromEventLoop,
   environmentFromConfig,
   noRealClockInUnitTests,
+  noWaitForRightValue,
 ];

@@ -84,6 +84,14 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
       "test/e2e/a.test.ts": `${header}const start = performance.now();\n`,
     },
   },
+  "no-wait-for-right-value": {
+    breaks: {
+      "test/e2e/a.test.ts": `${header}await until("the charge", async () => (await credit()) === 470 || undefined);\n`,
+    },
+    keeps: {
+      "test/e2e/a.test.ts": `${header}await untilEqual("the charge", credit, 470);\nawait until("a row", () => rows.find(({ kind }) => kind === "job"));\nawait page.getByText("10.20.30.40").waitFor();\n`,
+    },
+  },
   "header-line": {
     breaks: { "daemon/a.ts": "export {};\n" },
     keeps: { "daemon/a.ts": `#!/usr/bin/env node\n${header}export {};\n` },

@@ -1,5 +1,6 @@
 // Tests the upkeep of a cluster's store: compacting its history, and recovering automatically from a full
 // store.
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,6 +21,7 @@ import { createLateStore } from "#cluster/late-store.ts";
 import { LogRotation } from "#cluster/log-rotation.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { type Etcd, startEtcd, startEtcds } from "#test/fakes/etcd.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { commitWrites, put } from "./conformance/engine.ts";
@@ -297,7 +299,7 @@ test("a purged record disappears from the database file of every member", {
       readFileSync(join(member.directory, "data/member/snap/db")).includes("Zoé Quartz"),
     ).length;
   await commitWrites(store, put("person", "Zoé Quartz"));
-  await until("the name in every file", async () => countFilesWithName() === 3);
+  await untilEqual("the name in every file", () => countFilesWithName(), 3);
   await commitWrites(store, put("person", "erased"));
   for (let n = 0; n < 3; n++) await upkeep.look();
   assert.equal(countFilesWithName(), 3, "a small store is otherwise left alone");

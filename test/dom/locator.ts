@@ -87,6 +87,7 @@ export class Locator {
     return this.#derive(`number ${index}`, (root) => this.#search(root).slice(index).slice(0, 1));
   }
 
+  readonly page = (): Locator => new Locator(this.#tab);
   readonly first = (): Locator => this.nth(0);
   readonly last = (): Locator => this.nth(-1);
   readonly all = async (): Promise<Locator[]> => this.#findAll().map((_, index) => this.nth(index));

@@ -1,5 +1,6 @@
 // Tests the supervision of etcd: it is restarted after any exit, its disk failures are reported, and two
 // never run on one directory.
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,6 +15,7 @@ import { runEtcd } from "#cluster/etcd/etcd-process.ts";
 import { StoreUnavailable } from "#cluster/index.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { killProcess, startEtcd } from "#test/fakes/etcd.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { etcdBinary } from "#test/setup/etcd.ts";
 import { needs, toolPath } from "#test/setup/tools.ts";
 import { commitWrites, put } from "../conformance/engine.ts";
@@ -35,7 +37,7 @@ test("a killed etcd is restarted on the same data, in a private directory", {
   await commitWrites(store, put("a", "1"));
   assert.equal((await stat(etcd.member.directory)).mode & 0o777, 0o700);
   process.kill(await pidOf(etcd.member.directory), "SIGKILL");
-  await until("a second start", () => etcd.process.state().starts === 2);
+  await untilEqual("a second start", () => etcd.process.state().starts, 2);
   assert.equal(etcd.process.state().ended?.why, "other");
   const again = await etcd.open();
   assert.equal((await again.get("a"))?.value, "1");
@@ -83,10 +85,14 @@ test("a disk write failure stops etcd and is reported as the cause", {
     { stdio: "ignore" },
   );
   const gone = once(strace, "exit");
-  await until("the disk's failure", async () => {
-    await commitWrites(store, put("b", "2")).catch(() => undefined);
-    return etcd.process.state().ended?.why === "disk";
-  });
+  await untilEqual(
+    "the disk's failure",
+    async () => {
+      await commitWrites(store, put("b", "2")).catch(() => undefined);
+      return etcd.process.state().ended?.why;
+    },
+    "disk",
+  );
   await gone;
   const again = await etcd.open();
   assert.equal((await again.get("a"))?.value, "1", "what was acknowledged stands");

@@ -1,4 +1,5 @@
 // Tests with the real etcd that a voter's certificates and its authority are replaced while it runs.
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -10,6 +11,7 @@ import { systemClock as clock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import { identityOf, tools } from "#test/fakes/nodes.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { etcdBinary } from "#test/setup/etcd.ts";
 import { needs } from "#test/setup/tools.ts";
 import { until } from "../until.ts";
@@ -55,7 +57,7 @@ test("a voting cluster member whose certificate and CA have expired can write ag
   await until("the certificates expire", () => clock.now() > expiryOf(readFileSync(tls.ca, "utf8")) + 1_000);
   // A restart ends the connections that were made while the certificates were valid.
   voter.process.restart();
-  await until("etcd starts again", () => voter.process.state().starts === 2);
+  await untilEqual("etcd starts again", () => voter.process.state().starts, 2);
   assert.equal(await write(), false);
 
   await install(await renewCa(ca, tools));

@@ -1,5 +1,6 @@
 // Tests that a box's local replica ends up equal to the store after any disruption. Covers both a voter,
 // which watches the store itself, and an observer, to which a voter relays the changes.
+
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +15,7 @@ import { type RevisionChanges, type StateStore, StoreUnavailable } from "#cluste
 import { systemClock } from "#runtime/clock.ts";
 import { type Etcd, startEtcds } from "#test/fakes/etcd.ts";
 import { startNodes } from "#test/fakes/nodes.ts";
-import { DeadlineError } from "#test/runner/deadline.ts";
+import { DeadlineError, untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 
@@ -159,7 +160,7 @@ describe("a replica of an embedded store", () => {
     const cutOff = openReplica(directory, away);
     assert.equal(cutOff.revision, revision);
     assert.equal(cutOff.get("/q/meta")?.value, JSON.stringify({ incarnation: "i-1" }));
-    await until(() => cutOff.state().problem === "away", "it says why");
+    await untilEqual("it says why", () => cutOff.state().problem, "away");
     assert.equal(cutOff.state().linked, false);
   });
 
@@ -172,7 +173,7 @@ describe("a replica of an embedded store", () => {
     await put(other, { "/q/user/1": "restored", "/q/meta": JSON.stringify({ incarnation: "i-2" }) });
     const replica = openReplica(directory, storeFeed(other));
     const keys = followChanges(replica);
-    await until(() => replica.position.incarnation === "i-2", "it is of the other life");
+    await untilEqual("it is of the other life", () => replica.position.incarnation, "i-2");
     assert.deepEqual(replica.position, { incarnation: "i-2", revision: 1 });
     await waitUntilEqual(replica, other);
     assertSameAs(keys, replica);
@@ -256,7 +257,7 @@ describe("a replica of an embedded store", () => {
     await writeRevisions(store, 60, 5);
     await waitUntilEqual(replica, store, shows);
     assertSameAs(keys, replica);
-    await until(() => replica.state().executor === "voter", "it hears who decides");
+    await untilEqual("it hears who decides", () => replica.state().executor, "voter");
     assert.equal([...replica.scan("/k/")].length, 0);
     assert.deepEqual(await replica.compare(), []);
     await replica.close();

@@ -1,4 +1,5 @@
 // Tests adding and removing voters while transactions are written, and repeating those operations.
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { mkdir, rm } from "node:fs/promises";
@@ -9,6 +10,7 @@ import type { StateStore } from "#cluster/index.ts";
 import type { Membership } from "#cluster/members/membership.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
 import { type Etcd, freshMember, runMember, startEtcd, startJoiningMember } from "#test/fakes/etcd.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { commitWrites, put } from "../conformance/engine.ts";
@@ -98,10 +100,10 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     await assert.rejects(other.moveLeader(target), isDeclinedFor("not-leader"));
     await leader.moveLeader(target);
     await leader.moveLeader(target).catch((error) => assert.ok(isDeclinedFor("not-leader")(error)));
-    await until(
-      "both say so",
-      async () => (await leader.leader()) === target && (await other.leader()) === target,
-    );
+    await untilEqual("both say so", async () => [await leader.leader(), await other.leader()], [
+      target,
+      target,
+    ]);
     leader.close();
     other.close();
   });

@@ -1,12 +1,13 @@
 // Tests that a box holds only so many uploaded files at once, and refuses the next before reading it.
+
 import assert from "node:assert/strict";
 import { mkdir, rm, truncate, writeFile } from "node:fs/promises";
 import { type ClientRequest, request } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
 import { UploadAdmission } from "#http/upload-admission.ts";
-import { until } from "#test/e2e/support/box-process.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { ask, type Caller, must, startWithTwoAdministrators } from "./safeguards-fixture.ts";
 
 const largest = String(20 * 1024 * 1024);
@@ -76,8 +77,10 @@ test("a caller's fourth concurrent large upload is refused until the others are 
   assert.match(JSON.stringify(json), /Too many files|Trop de fichiers/);
   await must(site.other, "POST /imports", "login\nyann\n");
   for (const sent of slow) sent.destroy();
-  await until("room for an upload", async () =>
-    (await ask(site.boss, "POST /imports", "login\nzoe\n")).status === 200 ? true : undefined,
+  await untilEqual(
+    "room for an upload",
+    async () => (await ask(site.boss, "POST /imports", "login\nzoe\n")).status,
+    200,
   );
 });
 

@@ -1,5 +1,6 @@
 // Tests the IPP listener over raw sockets with garbage, partial requests, huge lengths, slow clients, many
 // clients and disconnects. It must survive and leak nothing.
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
@@ -10,6 +11,7 @@ import { encode } from "#ipp-protocol/codec.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import {
   buildIppRequest,
   integerValue,
@@ -100,9 +102,9 @@ test("an IPP request that declares an excessive length is refused before the dat
 test("a client that disconnects mid-document leaves no job, or an aborted one after Send-Document", async (context) => {
   const { service, port, fine } = await startServer(context);
   const socket = await sendRaw(port, head(1_000_000), print, pdf, Buffer.alloc(100_000));
-  await until(() => service.incoming === 1);
+  await untilEqual("the incoming documents", () => service.incoming, 1);
   socket.destroy();
-  await until(() => service.incoming === 0);
+  await untilEqual("the incoming documents", () => service.incoming, 0);
   assert.equal(service.jobs.size, 0);
 
   const made = await sendIpp(port, { code: operations.createJob });
@@ -120,9 +122,9 @@ test("a client that disconnects mid-document leaves no job, or an aborted one af
     pdf,
     Buffer.alloc(20_000),
   );
-  await until(() => service.incoming === 1);
+  await untilEqual("the incoming documents", () => service.incoming, 1);
   second.resetAndDestroy();
-  await until(() => service.incoming === 0);
+  await untilEqual("the incoming documents", () => service.incoming, 0);
   assert.equal(service.find(jobIdOf(made))?.state, "aborted");
   const probe = await sendIpp(port, {
     code: operations.getJobAttributes,
@@ -166,7 +168,7 @@ test("an IPP client may pause its upload for 100 seconds to render a page", asyn
   const page = Buffer.alloc(100_000, pdf);
   const socket = await sendRaw(port, head(print.length + 2 * page.length), print, page);
   const answered = Promise.race([once(socket, "data"), once(socket, "close")]);
-  await until(() => service.incoming === 1);
+  await untilEqual("the incoming documents", () => service.incoming, 1);
   clock.advance(100_000);
   socket.write(page);
   assert.match(String((await answered)[0]), /^HTTP\/1\.1 200/);
@@ -202,7 +204,8 @@ test("a refused document is read to its end, so that its connection serves the n
   );
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
-  await until(() => text.split("HTTP/1.1 200 OK").length === 3 && text.includes("printer-uuid"));
+  await until(() => text.includes("printer-uuid"));
+  await untilEqual("the answers", () => text.split("HTTP/1.1 200 OK").length - 1, 2);
   assert.doesNotMatch(text, /connection: close/i);
   socket.destroy();
   await fine();
@@ -217,7 +220,11 @@ test("three IPP print requests sent byte by byte on one connection create three 
     for (const byte of Buffer.concat([Buffer.from(head(print.length + pdf.length)), print, pdf]))
       socket.write(Uint8Array.of(byte));
   }
-  await until(() => service.jobs.size === 3 && text.split("HTTP/1.1 200 OK").length === 4);
+  await untilEqual(
+    "jobs and answers",
+    () => [service.jobs.size, text.split("HTTP/1.1 200 OK").length - 1],
+    [3, 3],
+  );
   socket.destroy();
 });
 

@@ -236,8 +236,9 @@ test("a CUPS queue set up with lpadmin -m everywhere sends two jobs in a row wit
     await run("lp", ["-h", host, "-d", "queue", "-U", "amelie", ...more, path]);
   const jobs = await until(() => {
     const whole = [...service.jobs.values()].filter(({ document }) => document);
-    return whole.length === 2 ? whole : undefined;
+    return whole.length >= 2 ? whole : undefined;
   });
+  assert.equal(jobs.length, 2);
   assert.deepEqual(
     jobs.map(({ job: { sender, ticket, document } }) => [
       sender.named,

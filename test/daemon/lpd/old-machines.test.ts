@@ -1,5 +1,6 @@
 // Tests print clients that do not use IPP, over real connections: CUPS's LPD client, an LPD client that sends
 // its files in BSD's order, a Windows LPD client that gives no file length, and a client of a raw TCP port.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -15,6 +16,7 @@ import { type Clock, systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fullCapabilities } from "../ipp/full-capabilities.ts";
 import { MemoryService } from "../ipp/memory-service.ts";
@@ -319,7 +321,7 @@ test("an LPD client that disconnects or stalls leaves no job behind", async (t) 
     `\x03${pdf.length} dfA001pc\n`,
   );
   first.write(pdf.subarray(0, 100_000));
-  await until(() => service.incoming === 1);
+  await untilEqual("the incoming documents", () => service.incoming, 1);
   first.end();
   await waitForClose(first);
   // One client sends a whole document but no control file; another goes silent in the middle.
@@ -331,7 +333,11 @@ test("an LPD client that disconnects or stalls leaves no job behind", async (t) 
     clock.advance(60_000);
     return third.closed;
   });
-  await until(() => lines.filter((line) => line.includes("went away")).length === 3);
+  await untilEqual(
+    "the lines about clients that left",
+    () => lines.filter((line) => line.includes("went away")).length,
+    3,
+  );
   assert.deepEqual([jobs(), service.incoming], [[], 0]);
 });
 
@@ -353,8 +359,8 @@ test("a broken raw TCP connection leaves no job behind", async (t) => {
   const { port, jobs, service } = await setUp(t, "raw");
   const socket = connect(port, "127.0.0.1");
   socket.write(pdf);
-  await until(() => service.incoming === 1);
+  await untilEqual("the incoming documents", () => service.incoming, 1);
   socket.resetAndDestroy();
-  await until(() => service.incoming === 0);
+  await untilEqual("the incoming documents", () => service.incoming, 0);
   assert.deepEqual(jobs(), []);
 });

@@ -47,7 +47,7 @@ test("credit that a box reserved for outages is returned to the cluster after ha
   place.offline.notePresence(amelie); // the user comes back
   await place.until(() => true, 29 * 60_000);
   assert.equal(cluster.free, 40_000);
-  await place.until(() => cluster.free === 50_000, 60_000);
+  await place.untilEqual(() => cluster.free, 50_000, 60_000);
   assert.equal(place.allowance?.returned, 10_000);
   assertNoBreaches(cluster);
 });
@@ -59,7 +59,7 @@ test("after a restart, a box returns the credit that it reserved for outages for
   await place.offline.close();
   await place.start();
   await cluster.must({ name: "change-user", by: operator, user: amelie, change: { limited: false } });
-  await place.until(() => cluster.free === 50_000, 60_000);
+  await place.untilEqual(() => cluster.free, 50_000, 60_000);
   assertNoBreaches(cluster);
 });
 
@@ -115,7 +115,7 @@ test("if the cluster asks a box to return reserved credit during a print, what i
   await place.until(() => true);
   assert.equal(cluster.free, 0);
   await place.settle(reserved, 5);
-  await place.until(() => cluster.free === 7_500, 300);
+  await place.untilEqual(() => cluster.free, 7_500, 300);
   assert.equal(place.allowance?.recalled, undefined);
   assertNoBreaches(cluster);
 });
@@ -127,7 +127,7 @@ test("a box asked just before a restart to return credit reserved for outages re
   await place.offline.close();
   await cluster.must({ name: "recall-allowance", by: operator, box: place.box, account: creditAccount });
   await place.start();
-  await place.until(() => cluster.free === 10_000, 60_000);
+  await place.untilEqual(() => cluster.free, 10_000, 60_000);
   assertNoBreaches(cluster);
 });
 
@@ -145,7 +145,7 @@ test("a box that rejoins after being declared dead frees the credit that it had 
     accounts: [],
   });
   assert.equal(place.spendable, 40_000, "none of it is its own any more");
-  await place.until(() => cluster.free === 50_000, 60_000);
+  await place.untilEqual(() => cluster.free, 50_000, 60_000);
   await place.showPresence();
   assert.deepEqual([place.allowance?.epoch, place.spendable], [2, 50_000]);
   assertNoBreaches(cluster);

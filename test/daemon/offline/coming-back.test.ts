@@ -34,7 +34,7 @@ test("a box resends the offline transactions that a cluster restored from backup
   assert.equal(balance, 50_000 - 1_000 + 3_000 - 1_500);
 
   cluster.restore(backup);
-  await place.until(() => cluster.account.balance === balance, 300);
+  await place.untilEqual(() => cluster.account.balance, balance, 300);
   await place.heal();
   assert.match(
     cluster.durable.keys.get(keys.epoch(place.box))?.value ?? "",
@@ -74,7 +74,7 @@ test("a reconnected box reports itself as offline until its copy of the cluster'
     reason: "elsewhere",
   });
   place.link = "up";
-  await place.until(() => place.offline.status.undrained === 0, 300);
+  await place.untilEqual(() => place.offline.status.undrained, 0, 300);
   assert.deepEqual([place.seen.balance, place.offline.status.cutOff], [53_000, true]);
   await place.heal();
   assert.deepEqual([place.seen.balance, place.offline.status.cutOff], [53_500, false]);
@@ -87,7 +87,7 @@ test("a box that restarts before its copy of the cluster's data includes its off
     await place.cut();
     for (const id of ["a", "b", "c"]) await place.pay(`c-${reads}-${id}`, 100);
     place.link = "up";
-    await place.until(() => place.offline.status.undrained === 0, 300);
+    await place.untilEqual(() => place.offline.status.undrained, 0, 300);
     await place.offline.close();
     // Let the box's lagging replica catch up in the middle of start-up, right after the box has read its
     // epoch key `reads` times.
@@ -179,7 +179,7 @@ test("a box blocked for running from an outdated disk image can print and sync a
   await place.start(directory);
   await place.until(() => place.offline.status.quarantine !== undefined, 300);
   assert.equal(await place.offline.renew(operator, "its disk was restored"), undefined);
-  await place.until(() => place.offline.status.works === "everything", 300);
+  await place.untilEqual(() => place.offline.status.works, "everything", 300);
   assert.deepEqual([cluster.free, cluster.account.allowances], [52_000, 0]);
   await place.showPresence();
   await place.cut();

@@ -168,7 +168,7 @@ test("a print started offline is charged through the box's offline transaction l
   await place.heal();
   assert.equal(place.offline.status.cutOff, false);
   await place.settle(reserved, 2);
-  await place.until(() => place.offline.status.undrained === 0);
+  await place.untilEqual(() => place.offline.status.undrained, 0);
   assert.deepEqual([cluster.account.balance, place.allowance?.spent], [49_000, 1_000]);
   assert.equal(place.offline.status.undrained, 0);
   assertNoBreaches(cluster);
@@ -260,15 +260,15 @@ test("a box that is back releases another box's job, even if its journal grows w
   };
   place.link = "up";
   place.copy.goOn();
-  await place.until(() => uploads.length === 1, 300);
+  await place.untilEqual(() => uploads.length, 1, 300);
   await place.pay("c-2", 100);
   uploads[0]?.();
-  await place.until(() => uploads.length === 2);
+  await place.untilEqual(() => uploads.length, 2);
   const release = place.release("j1");
   await place.until(() => true);
   await place.pay("c-3", 100);
   uploads[1]?.();
-  await place.until(() => uploads.length === 3);
+  await place.untilEqual(() => uploads.length, 3);
   cluster.before = async () => {};
   uploads[2]?.();
   assert.equal("refused" in (await release), false);

@@ -112,7 +112,7 @@ test("a shared quota is not exceeded while one of three boxes is offline, and is
   const places = await openBoxes(t, cluster, "north", "south", "west");
   const [, south] = places as [OfflineBox, OfflineBox, OfflineBox];
   for (const user of people.slice(0, 3)) south.offline.notePresence(user);
-  await south.until(() => countedPages(cluster) === 0 && south.offline.status.works === "everything");
+  await south.untilEqual(() => [countedPages(cluster), south.offline.status.works], [0, "everything"]);
   await south.cut();
   const apart = await printAsCrowd(places, "a");
   assert.ok(apart <= pages, `${apart} pages`);

@@ -50,7 +50,7 @@ test("a payment whose response was lost stays unspendable offline after a crash"
     amount: money(2_000),
     reason: "cash",
   });
-  await place.until(() => cluster.account.balance === 2_000);
+  await place.untilEqual(() => cluster.account.balance, 2_000);
   place.link = "cut";
   await place.start(); // restart the box before the response to the top-up has reached it
   await place.pay("c-1", 2_000);

@@ -53,7 +53,7 @@ test("the check of whether a job can print uses the user's whole credit at a con
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   await south.showPresence();
-  await south.until(() => south.spendable === 50_000 && north.spendable < 50_000);
+  await south.untilEqual(() => [south.spendable, north.spendable < 50_000], [50_000, true]);
   await north.accept("j1", 100);
   assert.deepEqual([explain(north, "j1").refusal, explain(north, "j1").credit], [undefined, 50_000]);
 
@@ -83,7 +83,7 @@ test("credit is the balance at every box, and a second figure says what a cut le
     await OfflineBox.open(t, cluster, "east"),
   ];
   await south.showPresence();
-  await south.until(() => north.spendable === 40_000);
+  await south.untilEqual(() => north.spendable, 40_000);
   for (const place of [north, south, east]) assert.deepEqual(readCredit(place), [50_000, undefined]);
 
   for (const place of [south, east]) {

@@ -23,8 +23,9 @@ async function setUp(t: TestContext, beyond: BeyondQuota, mode: "pull" | "direct
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   await south.showPresence();
-  await south.until(
-    () => listQuotaAccounts(cluster).filter(({ allowances }) => allowances === 10).length === 2,
+  await south.untilEqual(
+    () => listQuotaAccounts(cluster).filter(({ allowances }) => allowances === 10).length,
+    2,
   );
   return { cluster, north, south };
 }

@@ -1,7 +1,10 @@
 // A small test cluster: a command executor, and boxes whose connections to it a test can cut. Each box writes
 // its offline journal to a real disk. Time stands still until a test advances it.
+
+import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 import { defaultConfig } from "#config/index.ts";
 import type { Allowance } from "#domain/boxes/offline-allowance.ts";
 import type { BoxId, CommandId, JobId, UserId } from "#domain/ids.ts";
@@ -140,6 +143,15 @@ export class OfflineBox {
     }
   }
 
+  /** Like `until`, but fails as an assertion if `read` still returns another value at the deadline. */
+  async untilEqual<T>(read: () => T, expected: T, ms = 0): Promise<void> {
+    const isRight = (): boolean => read() === expected || isDeepStrictEqual(read(), expected);
+    await this.until(isRight, ms).catch((error: unknown) => {
+      if (!(error instanceof DeadlineError)) throw error;
+      assert.deepEqual(read(), expected);
+    });
+  }
+
   /**
    * Waits for a response. First waits in real time, so that connected boxes can answer however slow the disk
    * is. Then advances the manual clock, so that a cut-off box's request can time out.
@@ -173,7 +185,7 @@ export class OfflineBox {
   async heal(): Promise<void> {
     this.link = "up";
     this.copy.goOn();
-    await this.until(() => !this.offline.status.cutOff && this.offline.status.undrained === 0, 300);
+    await this.untilEqual(() => [this.offline.status.cutOff, this.offline.status.undrained], [false, 0], 300);
   }
 
   accept(id: string, sides = 3, user: UserId = amelie): Promise<Job> {

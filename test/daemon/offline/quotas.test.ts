@@ -87,7 +87,7 @@ test("a print started offline is counted against its quota after the box reconne
   const held = await south.reserve("s1");
   await south.heal();
   await south.settle(held, 3);
-  await south.until(() => south.offline.status.undrained === 0, 300);
+  await south.untilEqual(() => south.offline.status.undrained, 0, 300);
   assert.equal(quotaAccountOf(cluster)?.balance, 37);
   assert.deepEqual(cluster.breaches(), []);
 });
@@ -224,8 +224,8 @@ test("restoring a backup does not let an offline box print quota pages that it h
   const lendAndReturn = async (): Promise<void> => {
     await south.until(() => true, 120_000);
     await south.showPresence();
-    await south.until(() => quotaAccountOf(cluster)?.allowances === 0, 60_000);
-    await south.until(() => south.offline.status.undrained === 0, 300);
+    await south.untilEqual(() => quotaAccountOf(cluster)?.allowances, 0, 60_000);
+    await south.untilEqual(() => south.offline.status.undrained, 0, 300);
   };
   const listSavedAccounts = async (): Promise<string[]> => {
     await south.offline.forget(Number.POSITIVE_INFINITY);

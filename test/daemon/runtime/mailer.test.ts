@@ -1,5 +1,6 @@
 // Tests the mailer against an SMTP server: mail is delivered once, retried, listed if undeliverable, and kept
 // across a restart.
+
 import assert from "node:assert/strict";
 import { createSecretKey, randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -22,6 +23,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { partial } from "#test/fakes/partial.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 const letter: Mail = {
   to: "amelie@school.example",
@@ -59,7 +61,10 @@ test("a mail is delivered intact with its attachment, and then deleted from disk
   assert.match(text, /^Subject: =\?UTF-8\?/m);
   assert.match(text, /^Content-Language: fr$/im);
   assert.match(text, /filename=rapport\.csv/);
-  await until(async () => mailer.pending().length === 0 && (await readdir(directory)).length === 0);
+  await untilEqual("pending mails and files", async () => [mailer.pending(), await readdir(directory)], [
+    [],
+    [],
+  ]);
   await mailer.close();
 });
 
@@ -77,10 +82,10 @@ test("a temporarily rejected mail is retried, even after a restart", async (t) =
   await first.close();
   server.refusesRecipients = "";
   const second = open();
-  await until(() => second.pending().length === 1);
+  await untilEqual("the pending mails", () => second.pending().length, 1);
   assert.equal(server.mails.length, 0);
   clock.advance(60_000);
-  await until(() => second.pending().length === 0);
+  await untilEqual("the pending mails", () => second.pending().length, 0);
   assert.equal(server.mails.length, 1);
   await second.close();
 });
@@ -97,7 +102,7 @@ test("a mail whose recipient is permanently refused stays queued with the server
   server.refusesRecipients = "";
   await mailer.retry();
   assert.equal((await server.mail()).to[0], letter.to);
-  await until(() => mailer.pending().length === 0);
+  await untilEqual("the pending mails", () => mailer.pending().length, 0);
   await mailer.close();
 });
 
@@ -185,7 +190,7 @@ test("one mail server after the other is tried, each with its own TLS and accoun
   const mailer = open();
   const sent = async (): Promise<void> => {
     await mailer.send(letter);
-    await until(() => mailer.pending().length === 0);
+    await untilEqual("the pending mails", () => mailer.pending().length, 0);
   };
   const counts = (): number[] => [first, second, third].map(({ mails }) => mails.length);
   await sent();
@@ -230,7 +235,7 @@ test("a mail server that is slow gets each mail once", async (t) => {
   const { open } = await setUpMailer(t, mailSettings(server.port));
   const mailer = open();
   await Promise.all([mailer.send(letter), mailer.send(letter)]);
-  await until(() => mailer.pending().length === 0);
+  await untilEqual("the pending mails", () => mailer.pending().length, 0);
   assert.equal(server.mails.length, 2);
   await mailer.close();
 });

@@ -1,5 +1,6 @@
 // Tests the sandbox for helper programs: limits on memory, CPU, files and network, and that they die with
 // their parent.
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,6 +20,7 @@ import {
   scratchFolder,
   startConfined,
 } from "#runtime/sandbox.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { machineSandbox } from "#test/setup/sandbox.ts";
 import { scratchFiles } from "#test/setup/scratch.ts";
 
@@ -176,7 +178,7 @@ for (const [name, sandbox] of variants) {
     await eventually(() => findProcesses(`sleep ${word}`).length > 0);
     killGroup(child);
     await once(child, "exit");
-    await eventually(() => findProcesses(word).length === 0);
+    await untilEqual("the processes that are left", () => findProcesses(word).length, 0);
   });
 
   test(`${name}: a sandboxed program dies when its parent is killed`, {
@@ -192,7 +194,7 @@ for (const [name, sandbox] of variants) {
     });
     await eventually(() => findProcesses(`/bin/sleep ${word}`, "starts").length > 0);
     parent.kill("SIGKILL");
-    await eventually(() => findProcesses(word).length === 0);
+    await untilEqual("the processes that are left", () => findProcesses(word).length, 0);
   });
 }
 

@@ -1,4 +1,5 @@
 // Tests a network card reader over real TCP: disconnects, reconnects, and forbidden addresses.
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer, type Socket } from "node:net";
@@ -6,6 +7,7 @@ import { type TestContext, test } from "node:test";
 import { type DeviceCondition, planDevices, startDevices } from "#devices/index.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { until } from "#test/cluster/until.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 /** Starts a fake network reader that listens and writes one line per card. */
 async function startReader(t: TestContext) {
@@ -50,12 +52,12 @@ test("a network reader delivers cards, also after reconnecting", async (t) => {
   const socket = await first;
   socket.write("04A1B2");
   socket.write("C3\r\n04:FF:00:11\r\n");
-  await until("2 cards", () => cards.length === 2);
+  await untilEqual("2 cards", () => cards.length, 2);
   assert.deepEqual(cards, ["04A1B2C3", "04FF0011"]);
   const second = far.connected();
   socket.destroy();
   (await second).write("C0FFEE\n");
-  await until("3 cards", () => cards.length === 3);
+  await untilEqual("3 cards", () => cards.length, 3);
   assert.equal(cards[2], "C0FFEE");
   assert.deepEqual(
     conditions.map(({ state }) => state),

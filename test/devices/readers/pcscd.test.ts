@@ -61,7 +61,7 @@ test("with two PC/SC card readers connected, each card is reported once, for the
   pcscd.present(cards.contact, 0, 1);
   pcscd.present(cards.hidProx(123, 45_678), 1);
   pcscd.present(cards.phone("A1B2C3"), 1, 1);
-  await until(() => reported.cards.length + reported.dropped.length === 4);
+  await until(() => reported.cards.length + reported.dropped.length >= 4);
   const looks = lying.countPresenceChecks();
   await until(() => lying.countPresenceChecks() >= looks + 3);
   assert.deepEqual(reported.cards.toSorted(), [
@@ -92,28 +92,29 @@ test("a reader comes back after pcscd was missing, hung or restarted, and after 
     hall: `${acr122u} 00 00`,
   });
   await areAll("pcscd-stopped");
-  await until(() => helpers().length === 0);
+  await until(() => helpers()[0] === undefined);
   await pcscd.start();
   await areAll("ready");
 
   pcscd.present(cards.desfire("04112233445566"));
-  await until(() => reported.cards.length === 1);
+  await until(() => reported.cards.length > 0);
   const before = reported.conditions.length;
   for (const pid of helpers()) process.kill(pid, "SIGKILL");
-  await until(() => reported.conditions[before]?.fault?.code === "broken");
+  await until(() => reported.conditions.length > before);
+  assert.equal(reported.conditions[before]?.fault?.code, "broken");
   await areAll("ready");
 
   pcscd.signal("SIGSTOP");
   await until(() => {
     helperClock.advance(pcscCallTimeoutMs);
-    return reported.conditions.at(-1)?.fault?.code === "reader-silent";
+    return reported.conditions.slice(-1).some(({ fault }) => fault?.code === "reader-silent");
   });
   await pcscd.stop();
   await areAll("pcscd-stopped");
   await pcscd.start();
   await areAll("ready");
   pcscd.present(cards.mifareClassic("04A1B2C3"));
-  await until(() => reported.cards.length === 2);
+  await until(() => reported.cards.length > 1);
   assert.deepEqual(
     reported.cards.map(([, number]) => number),
     ["04112233445566", "04A1B2C3"],

@@ -1,10 +1,12 @@
 // Tests disaster recovery. The cluster's only voting box is destroyed, and a new box restores its backup. A
 // surviving box that was cut off then rejoins, and brings in what it did while offline.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { readOwnSettings } from "#settings/settings-file.ts";
 import { runQuoin } from "#test/daemon/cli/quoin.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, type BoxProcess, newDirectory, removeDirectory } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -34,7 +36,7 @@ test("a destroyed cluster is restored on a new box, and a surviving box's offlin
   const file = join(safe, "monday.backup");
   const { authority } = await burnt.quoin("backup", file);
   await burnt.quoin("topup", "amelie", "2.00", "--reason", "lost with the box");
-  await until(async () => (await credit(survivor)) === 70_000, "the other knows");
+  await untilEqualInCluster("the other knows", () => credit(survivor), 70_000);
   await boxes.cutPower(0);
   await until(
     async () => survivor.quoin("topup", "amelie", "1.00", "--reason", "cut off").then(() => true),
@@ -69,10 +71,10 @@ test("a destroyed cluster is restored on a new box, and a surviving box's offlin
   assert.match(founded.sentence, /went on without box2/);
   const { token } = await restarted.quoin("cluster", "token");
   await survivor.quoin("cluster", "join", String(token));
-  await until(async () => (await credit(restarted)) === 60_000, "what was paid at the survivor is there");
-  await until(async () => (await credit(survivor)) === 60_000, "both know the same");
+  await untilEqualInCluster("what was paid at the survivor is there", () => credit(restarted), 60_000);
+  await untilEqualInCluster("both know the same", () => credit(survivor), 60_000);
   assert.equal((await restarted.client.call("GET /api/v1/ledger/verification", {})).ok, true);
   const paid = (await restarted.rows()).flatMap((row) => (row.kind === "top-up" ? [row.reason] : []));
   assert.deepEqual(paid.slice(-1), ["cut off"]);
-  await until(async () => (await listLeftToDo(restarted)).length === 0, "nothing is left to do");
+  await untilEqualInCluster("nothing is left to do", async () => (await listLeftToDo(restarted)).length, 0);
 });

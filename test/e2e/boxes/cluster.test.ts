@@ -1,5 +1,6 @@
 // Tests a cluster with real daemons and etcd: founding, joining, promoting, replication between boxes, and
 // losing one of three.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -8,6 +9,7 @@ import { money } from "#domain/money/money.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { runQuoin, runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson } from "../support/box-process.ts";
 import { type Boxes, type BoxPlan, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -50,11 +52,18 @@ const books = async (boxes: Boxes, i: number): Promise<string> => {
 };
 
 /** Waits until these boxes have identical ledgers, and returns the ledger. */
-const waitForSameLedgers = (boxes: Boxes, of: readonly number[] = [...boxes.all.keys()]): Promise<string> =>
-  until(async () => {
-    const all = await Promise.all(of.map((i) => books(boxes, i)));
-    return new Set(all).size === 1 && all[0];
-  }, "the books are equal to the byte");
+async function waitForSameLedgers(
+  boxes: Boxes,
+  of: readonly number[] = [...boxes.all.keys()],
+): Promise<string> {
+  let ledgers: string[] = [];
+  const countDifferent = async (): Promise<number | undefined> => {
+    ledgers = await Promise.all(of.map((i) => books(boxes, i)));
+    return ledgers.includes("") ? undefined : new Set(ledgers).size;
+  };
+  await untilEqualInCluster("the number of different ledgers", countDifferent, 1);
+  return ledgers[0] ?? "";
+}
 
 test("three boxes form a cluster, share state and ledger, and survive the leader's death", {
   skip,
@@ -68,7 +77,7 @@ test("three boxes form a cluster, share state and ledger, and survive the leader
   for (const i of [0, 1, 2]) assert.equal(await credit(boxes, i), 50_000);
   await topUp(boxes, 1, "at-the-second");
   await topUp(boxes, 2, "at-the-third");
-  await until(async () => (await credit(boxes, 0)) === 70_000, "the first knows of both");
+  await untilEqualInCluster("the first knows of both", () => credit(boxes, 0), 70_000);
   await waitForSameLedgers(boxes);
   const metrics = await requestApi({ socketPath: join(boxes.at(1).data, "quoin.sock") }, "GET", "/metrics");
   for (const gauge of ["term", "commit_index", "applied_index", "has_leader"])
@@ -103,7 +112,7 @@ test("three boxes form a cluster, share state and ledger, and survive the leader
   assert.ok(tookMs < 60_000, `${tookMs}`);
   // A retry with the same idempotency key at another box is the same command.
   await topUp(boxes, b, "while-one-is-dead");
-  await until(async () => (await credit(boxes, b)) === 80_000, "it counts once");
+  await untilEqualInCluster("it counts once", () => credit(boxes, b), 80_000);
   await boxes.waitForView(
     a,
     ({ boxes: all }) => all.filter(({ state }) => state === "silent").length === 1,
@@ -111,7 +120,7 @@ test("three boxes form a cluster, share state and ledger, and survive the leader
   );
 
   await boxes.restart(dead);
-  await until(async () => (await credit(boxes, dead)) === 80_000, "who comes back knows");
+  await untilEqualInCluster("who comes back knows", () => credit(boxes, dead), 80_000);
   const rows = (await waitForSameLedgers(boxes))
     .split("\n")
     .filter((line) => line.includes('"kind":"top-up"'));
@@ -143,7 +152,7 @@ async function checkObserverAuthority(boxes: Boxes): Promise<void> {
   const browser = await signInAtBox(second);
   const paid = await browser("POST", "/api/v1/users/amelie/top-ups", { amount: 10_000, reason: "cash" });
   assert.equal(paid.json?.balance, 60_000, paid.text);
-  await until(async () => (await credit(boxes, 0)) === 60_000, "the first knows of it");
+  await untilEqualInCluster("the first knows of it", () => credit(boxes, 0), 60_000);
 }
 
 /** Checks that an observer still serves the whole history when all other boxes are down. */

@@ -1,11 +1,13 @@
 // Tests a job sent to one box and released at another: its document is transferred, it is printed and charged
 // once, and no copy remains.
+
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -32,9 +34,10 @@ const fetchCharges = async ({ client }: TestBox): Promise<readonly unknown[]> =>
   (await client.call("GET /api/v1/ledger/entries", { query: { kind: "charge" } })).entries;
 
 const waitForEmptySpools = (boxes: Boxes): Promise<unknown> =>
-  until(
-    async () => (await Promise.all(boxes.all.map((_, i) => listSpoolFiles(boxes, i)))).flat().length === 0,
+  untilEqualInCluster(
     "no copy is left",
+    async () => (await Promise.all(boxes.all.map((_, i) => listSpoolFiles(boxes, i)))).flat().length,
+    0,
   );
 
 test("a job sent to one box and released at another is printed and charged once", {
@@ -54,18 +57,27 @@ test("a job sent to one box and released at another is printed and charged once"
     ] as const) {
       const before = (await fetchUser(boxes.at(0))).balance;
       await printJob(boxes.at(at).ready.ipp, buildCalibrationPdf("Homework"));
-      await until(async () => (await fetchHeldJobs(boxes.at(to))).length === 1, "the other box knows of it");
+      await untilEqualInCluster(
+        "the other box knows of it",
+        async () => (await fetchHeldJobs(boxes.at(to))).length,
+        1,
+      );
       await waitForPricedJobs(boxes.at(to), 1);
       await releaseWithCard(boxes.at(to));
-      await until(
-        async () =>
-          (await fetchUser(boxes.at(0))).balance < before && (await fetchUser(boxes.at(0))).reserved === 0,
-        "it is charged",
+      await until(async () => (await fetchUser(boxes.at(0))).balance < before, "it is charged");
+      await untilEqualInCluster(
+        "nothing stays reserved",
+        async () => (await fetchUser(boxes.at(0))).reserved,
+        0,
       );
       assert.equal(before - (await fetchUser(boxes.at(0))).balance, 3_000);
       assert.equal(printer.jobs.length, ++sent, "it came out once");
       for (const { name, box } of boxes.all)
-        await until(async () => (await fetchCharges(box)).length === sent, `the books of ${name} tell of it`);
+        await untilEqualInCluster(
+          `the books of ${name} tell of it`,
+          async () => (await fetchCharges(box)).length,
+          sent,
+        );
       await waitForEmptySpools(boxes);
     }
   } finally {
@@ -100,7 +112,11 @@ test("a job released at two boxes prints once, and one from an unreachable box o
         );
     const answers = await Promise.all([ask(1), ask(2)]);
     assert.deepEqual(answers.sort(), ["printed", "refused"]);
-    await until(async () => (await fetchUser(boxes.at(0))).balance === 47_000, "it is charged once");
+    await untilEqualInCluster(
+      "it is charged once",
+      async () => (await fetchUser(boxes.at(0))).balance,
+      47_000,
+    );
     assert.equal(printer.jobs.length, 1);
     await waitForEmptySpools(boxes);
 
@@ -115,27 +131,37 @@ test("a job released at two boxes prints once, and one from an unreachable box o
     assert.ok(away.seenAt, "and when it answered last");
     await releaseWithRetries(boxes.at(0));
     await waitForScreen(boxes.at(0), /on another box, which doesn't answer/);
-    await until(async () => (await fetchUser(boxes.at(0))).reserved === 0, "nothing stays reserved");
+    await untilEqualInCluster(
+      "nothing stays reserved",
+      async () => (await fetchUser(boxes.at(0))).reserved,
+      0,
+    );
     assert.equal((await fetchUser(boxes.at(0))).balance, 47_000);
     assert.equal(printer.jobs.length, 1);
     process.kill(boxes.at(1).pid, "SIGCONT");
     await until(async () => (await fetchHeldJobs(boxes.at(0)))[0]?.away === undefined, "it is back");
     await releaseWithCard(boxes.at(0));
-    await until(async () => (await fetchUser(boxes.at(0))).balance === 44_000, "and now it is printed");
+    await untilEqualInCluster(
+      "and now it is printed",
+      async () => (await fetchUser(boxes.at(0))).balance,
+      44_000,
+    );
     assert.equal(printer.jobs.length, 2);
     await waitForEmptySpools(boxes);
 
     await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Kept twice"));
-    await until(
-      async () => (await fetchHeldJobs(boxes.at(1)))[0]?.copyOn === "box3",
+    await untilEqualInCluster(
       "another box has a copy",
+      async () => (await fetchHeldJobs(boxes.at(1)))[0]?.copyOn,
+      "box3",
     );
     await waitForPricedJobs(boxes.at(1), 1);
     await boxes.cutPower(0);
     await releaseWithRetries(boxes.at(1));
-    await until(
-      async () => (await fetchUser(boxes.at(1))).balance === 41_000,
+    await untilEqualInCluster(
       "it is printed from the copy, and charged",
+      async () => (await fetchUser(boxes.at(1))).balance,
+      41_000,
     );
     assert.equal(printer.jobs.length, 3, "it came out once");
     await boxes.restart(0);

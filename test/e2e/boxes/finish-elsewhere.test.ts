@@ -1,4 +1,5 @@
 // Tests finishing a jammed job at another printer: by card, from the command line, on a phone and on a screen.
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,6 +11,7 @@ import { integer } from "#ipp-protocol/build.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -169,7 +171,7 @@ test("after a jam at a printer without a page count, the user is asked which pag
   await picture("rest-phone-history");
 
   const desk = await openConsole(t, box, { size: wide }, "/admin/accounts/amelie");
-  await desk.page.getByRole("link", { name: /3 pages · library · 0,06/ }).waitFor();
+  await waitForAmount(desk.page.getByRole("link", { name: /3 pages · library · 0,06/ }));
   assert.equal(await desk.page.getByText("en 3 parties").count(), 1);
   await desk.picture("rest-timeline-1280");
   await desk.page.setViewportSize(narrow);

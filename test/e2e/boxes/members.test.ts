@@ -1,9 +1,11 @@
 // Tests cluster membership changes in one scenario with real daemons and etcd. A box continues without the
 // others, a lost box returns, the voters change, and one box leaves and then replaces another. No money may
 // be lost.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -56,9 +58,10 @@ async function waitForCredit(boxes: Boxes, i: number, balance: number, spendable
 }
 
 const waitUntilVerified = (boxes: Boxes, i: number): Promise<unknown> =>
-  until(
-    async () => (await runCommand(boxes, i, "ledger", "verify")).code === 0,
+  untilEqualInCluster(
     `the books of box ${i + 1} add up`,
+    async () => (await runCommand(boxes, i, "ledger", "verify")).code,
+    0,
   );
 
 const waitForRole = (boxes: Boxes, i: number, role: string, voters: number): Promise<unknown> =>

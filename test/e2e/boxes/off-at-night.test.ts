@@ -1,10 +1,12 @@
 // Tests with a real box that a held job ends by the calendar, and not by a step of the clock.
+
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   type BoxProcess,
@@ -36,10 +38,14 @@ test("a held job survives a two-day clock jump, but expires after two real days 
   /** Lets a sweep run. It saves the hold times whenever the clock has gained or lost its trust. */
   const sweep = async (isTrusted: boolean): Promise<void> => {
     await clock.forward(box, 20);
-    await until("a sweep", async () => {
-      const saved = await readFile(join(data, "hold-times.json"), "utf8").catch(() => undefined);
-      return (saved !== undefined && "at" in JSON.parse(saved) === isTrusted) || undefined;
-    });
+    await untilEqual(
+      "a sweep",
+      async () => {
+        const saved = await readFile(join(data, "hold-times.json"), "utf8").catch(() => undefined);
+        return saved === undefined ? undefined : "at" in JSON.parse(saved);
+      },
+      isTrusted,
+    );
   };
   await furnishBox(box, printer.uri);
   await confirmClock();

@@ -1,11 +1,13 @@
 // Tests a cluster box whose disk was restored from an older copy. The box refuses to print, and says so in
 // all its interfaces. It resumes printing when an administrator allows it.
+
 import assert from "node:assert/strict";
 import { cp, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, newDirectory, printJob, removeDirectory, type TestBox } from "../support/box-process.ts";
 import { formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -51,18 +53,23 @@ test("a box restored from an old disk copy is detected and spends nothing until 
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   await release(boxes.at(1), first.id, "while-cut-off");
-  await until(async () => printer.paper.length === 3, "it prints alone");
+  await untilEqualInCluster("it prints alone", () => printer.paper.length, 3);
   await boxes.restart(0);
-  await until(async () => (await fetchUser(boxes.at(0))).balance === 47_000, "what it did alone is booked");
+  await untilEqualInCluster(
+    "what it did alone is booked",
+    async () => (await fetchUser(boxes.at(0))).balance,
+    47_000,
+  );
 
   await boxes.at(1).stop();
   await rename(data, join(aside, "newer"));
   await cp(join(aside, "copy"), data, { recursive: true });
   await boxes.restart(1);
   for (const i of [0, 1])
-    await until(
-      async () => (await fetchHaltedBoxes(boxes.at(i))).join() === "box2",
+    await untilEqualInCluster(
       `box ${i + 1} has found it`,
+      async () => (await fetchHaltedBoxes(boxes.at(i))).join(),
+      "box2",
     );
   assert.match((await boxes.view(1)).sentence, /^box2 has stopped printing: its data is an old copy/);
   await assert.rejects(release(boxes.at(1), second.id, "from-the-copy"), /has an old copy/);
@@ -79,11 +86,16 @@ test("a box restored from an old disk copy is detected and spends nothing until 
   await page.getByText("box2 imprime de nouveau.").waitFor();
   await boxes.at(1).quoin("cluster", "resume", "--reason", "a second time changes nothing");
   for (const i of [0, 1])
-    await until(
-      async () => (await fetchHaltedBoxes(boxes.at(i))).length === 0,
+    await untilEqualInCluster(
       `box ${i + 1} knows that it goes on`,
+      async () => (await fetchHaltedBoxes(boxes.at(i))).length,
+      0,
     );
   await until(() => release(boxes.at(1), second.id, "after-that").then(() => true), "it prints again");
-  await until(async () => (await fetchUser(boxes.at(0))).balance === 44_000, "each document was paid once");
+  await untilEqualInCluster(
+    "each document was paid once",
+    async () => (await fetchUser(boxes.at(0))).balance,
+    44_000,
+  );
   assert.equal(printer.paper.length, 6);
 });

@@ -1,4 +1,5 @@
 // Tests opening the cluster of a previous release, one of whose boxes was cut off and has a journal to book.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
@@ -22,6 +23,7 @@ import { type ReleasedCluster, releasedConfig, timeOf } from "#test/released/rel
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
 import { copyWorkingTree } from "#test/rig/upgrade/next-version.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import type { TestBox } from "../support/box-process.ts";
 import { ApiBrowser, outcomeOf } from "../support/browser/api-browser.ts";
@@ -61,7 +63,7 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
     await site.sendWithRetries(0, "POST", "cluster/search", { addresses });
     await site.reconnect();
     await assertBookedOnce(site, held);
-    await until(async () => (await site.view(observer))?.level === today.level, "the level rises");
+    await untilEqualInCluster("the level rises", async () => (await site.view(observer))?.level, today.level);
     if (isExposed) await assertSecretsWithdrawn(site, held);
     await assertOnePrinter(site);
 
@@ -75,10 +77,10 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
 async function assertBookedOnce(site: Site, held: ReleasedCluster): Promise<void> {
   const boxes = site.stations.map((_, i) => site.running(i));
   await until(async () => !(await site.isAlone(observer)), "the journal is booked");
-  const rows = await until(async () => {
-    const ledgers = await Promise.all(boxes.map((box) => box.rows()));
-    return new Set(ledgers.map((each) => JSON.stringify(each))).size === 1 && ledgers[0];
-  }, "all ledgers are equal");
+  const countDifferent = async (): Promise<number> =>
+    new Set(await Promise.all(boxes.map(async (box) => JSON.stringify(await box.rows())))).size;
+  await untilEqualInCluster("the number of different ledgers", countDifferent, 1);
+  const rows = await site.running(0).rows();
   assert.equal(
     (rows[held.rows - 1] as unknown as { hash: string }).hash,
     held.head,
@@ -150,7 +152,7 @@ async function assertSecretsWithdrawn(site: Site, held: ReleasedCluster): Promis
   await site.sendWithRetries(0, "PUT", "sign-in-services/school", changed);
   await site.sendWithRetries(0, "PUT", "sources/entra", { password: "another" });
   await site.sendWithRetries(0, "DELETE", `webhooks/${hook.id}`);
-  await until(async () => (await listTasks(voter)).length === 0, "the tasks end");
+  await untilEqualInCluster("the tasks end", async () => (await listTasks(voter)).length, 0);
 }
 
 /** Lists the kinds of secret that the box asks to change. */

@@ -1,5 +1,6 @@
 // Tests opening a previous release's data: users sign in, held jobs print, the ledger is unchanged, and the
 // backup restores.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
@@ -10,6 +11,7 @@ import { promisify } from "node:util";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type ReleasedData, releasedConfig, timeOf } from "#test/released/released-data.ts";
 import { boxProgram } from "#test/runner/box-program.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   newDirectory,
@@ -145,7 +147,7 @@ async function assertPrintsHeldJobs(
       once: `later-${id}`,
       body: { printer: "hall" },
     });
-    await until("its three sides to come out", async () => printer.paper.length === before + 3 || undefined);
+    await untilEqual("its three sides to come out", () => printer.paper.length, before + 3);
   }
   for (const { login, balance } of people) {
     const paid = waiting.filter((job) => job.login === login).reduce((sum, { price }) => sum + price, 0);

@@ -1,4 +1,5 @@
 // Two real boxes without a browser: the second joins by name, keeps the copies, and goes on when the first is stolen.
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, newDirectory, printJob, removeDirectory, type TestBox } from "../support/box-process.ts";
 import { type Boxes, startBoxes, until } from "../support/boxes.ts";
@@ -92,6 +94,6 @@ test("after a takeover, the stolen main box's secrets are listed and its waiting
 
   const release = { params: { job: job.id }, once: "the-copy", body: { printer: "hall" } };
   await other.client.call("POST /api/v1/jobs/{job}/release", release);
-  await until(async () => (await fetchUser(other)).balance === 47_000, "it is printed and paid");
+  await untilEqualInCluster("it is printed and paid", async () => (await fetchUser(other)).balance, 47_000);
   assert.equal(printer.jobs.length, 1);
 });

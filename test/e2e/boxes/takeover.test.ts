@@ -1,7 +1,9 @@
 // An ordinary box goes on without the only main box, which was merely away. Both are real, with real etcd.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { password } from "../support/browser/console.ts";
 import { signInAtBox } from "../support/observer.ts";
@@ -42,10 +44,7 @@ test("an ordinary box goes on with what it has seen, shuts the main box out, and
     topics: ["jobs"],
   });
   await pay(main, 50_000, "seen-by-both");
-  await until(
-    async () => (await readBalance(site, annex, "amelie")) === 50_000,
-    "the annex sees the payment",
-  );
+  await untilEqualInCluster("the annex sees the payment", () => readBalance(site, annex, "amelie"), 50_000);
   assert.equal((await goOnAlone(site, annex, recoveryCode)).code, "cluster-answers");
 
   await site.cutOff(annex);
@@ -100,7 +99,7 @@ test("an ordinary box goes on with what it has seen, shuts the main box out, and
   assert.equal(again, undefined);
   await site.sendWithRetries(annex, "POST", `cluster/payments/${payment?.id}/booking`, {}, "cash-checked");
   for (const at of [annex, main]) {
-    await until(async () => (await readBalance(site, at, "amelie")) === 80_000, "the payment is credited");
+    await untilEqualInCluster("the payment is credited", () => readBalance(site, at, "amelie"), 80_000);
     await assertSoundLedger(site, at);
   }
   const lost = await list<{ act: string }>(site, annex, "audit/changes", "entries");

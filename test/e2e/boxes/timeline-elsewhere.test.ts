@@ -1,9 +1,11 @@
 // Tests that a refused print appears in the user's timeline at every box, even if the box that refused it was
 // cut off from the cluster at the time.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -43,7 +45,11 @@ test("a print refused at another box, even an offline one, appears in the user's
   });
   await formCluster(boxes, 1);
   await provokeRefusal(boxes.at(1), "Poster", 1);
-  await until(async () => (await refusals(boxes.at(0))).length === 1, "the deciding box tells of it");
+  await untilEqualInCluster(
+    "the deciding box tells of it",
+    async () => (await refusals(boxes.at(0))).length,
+    1,
+  );
   assert.match(String(await refusals(boxes.at(0))), /^Poster,.*0[.,]30/);
 
   await boxes.cutPower(0);

@@ -1,4 +1,5 @@
 // Tests bulk actions in the console: reassigning jobs, moving users, and two administrators editing one form.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -6,6 +7,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole, withPreparation } from "../support/browser/shared-console.ts";
 import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "../support/hall.ts";
@@ -34,7 +36,7 @@ test("in the console an administrator gives a held job to another user, undoes t
   await waitForPricedJobs(box, 3);
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/jobs");
   await page.getByRole("link", { name: "Exposé" }).click();
-  await page.getByRole("dialog").getByText("hall · 0,30 € · prête").waitFor();
+  await waitForAmount(page.getByRole("dialog").getByText("hall · 0,30 € · prête"));
   await page.getByRole("button", { name: "Donner à un autre utilisateur" }).click();
   await page.getByRole("combobox", { name: "Propriétaire" }).fill("kar");
   await page.getByRole("option", { name: "Karim Benali (karim)" }).click();
@@ -72,7 +74,7 @@ test("in the console an administrator gives a held job to another user, undoes t
   await picture("acts-jobs-release");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Libérer les 3 sur hall" }).click();
-  await page.getByText("3 impressions sont libérées sur hall, pour 0,90 €.").waitFor();
+  await waitForAmount(page.getByText("3 impressions sont libérées sur hall, pour 0,90 €."));
 });
 
 test("undoing a top-up made for several users at once in the console restores the earlier balance", {
@@ -89,7 +91,7 @@ test("undoing a top-up made for several users at once in the console restores th
   await picture("acts-users-top-up");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: /Encaisser pour 2 personnes · 4,00/ }).click();
-  await page.getByText("2,00 € encaissés pour chacune des 2 personnes.").waitFor();
+  await waitForAmount(page.getByText("2,00 € encaissés pour chacune des 2 personnes."));
   assert.equal((await fetchUser(box, "karim")).balance, 70_000);
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("encaissés pour chacune").waitFor({ state: "detached" });
@@ -97,11 +99,11 @@ test("undoing a top-up made for several users at once in the console restores th
 
   await moveTo(page, "/admin/ledger");
   await page.getByLabel("Filtrer la liste").fill("sortie");
-  await page.getByRole("cell", { name: "+2,00 €" }).nth(1).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "+2,00 €" }).nth(1));
   await page.getByLabel("Montant, de").fill("3");
   await page.getByText("Aucun résultat.").waitFor();
   await page.getByLabel("Montant, de").fill("1,50");
-  await page.getByRole("cell", { name: "+2,00 €" }).nth(1).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "+2,00 €" }).nth(1));
   await picture("acts-ledger");
   if (isSweep) await accessible();
 

@@ -1,9 +1,11 @@
 // Tests the ledger in the console: the progress of a verification, and dates in the site's time zone
 // regardless of the browser's.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { readDownloadText, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsolePage } from "../support/browser/console.ts";
 import { shareConsole } from "../support/browser/shared-console.ts";
@@ -50,7 +52,7 @@ test("the ledger page uses the site's dates, even in a browser that is a day beh
   const today = new Date().toLocaleDateString("sv-SE", { timeZone: siteZone });
   await page.getByLabel("Du", { exact: true }).fill(today);
   await page.getByLabel("Au", { exact: true }).fill(today);
-  await page.getByRole("cell", { name: "+5,00 €" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "+5,00 €" }));
   const before = new Date(Date.now() - 24 * 60 * 60_000).toLocaleDateString("sv-SE", { timeZone: siteZone });
   await page.getByLabel("Du", { exact: true }).fill(before);
   await page.getByLabel("Au", { exact: true }).fill(before);

@@ -1,10 +1,12 @@
 // Tests two administrators editing one form at the same time. The one who saves second keeps the other's
 // change, and continues editing without reopening the form.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall } from "../support/hall.ts";
@@ -38,10 +40,8 @@ test("an administrator who accepts somebody else's concurrent edit sees its valu
   const { page, picture } = await openConsole(t, box, {}, "/admin/prices?open=default");
   const dialog = page.getByRole("dialog");
   const field = (label: string) => dialog.getByLabel(label, { exact: true });
-  const holds = (label: string, value: string): Promise<true> =>
-    until(`${label} to hold ${value}`, async () =>
-      (await field(label).inputValue()) === value ? true : undefined,
-    );
+  const holds = (label: string, value: string): Promise<void> =>
+    untilEqual(`${label} to hold ${value}`, () => field(label).inputValue(), value);
   const goto = (path: string) => page.goto(new URL(path, box.ready.http).href);
 
   await field("La page en noir, A4").fill("0,07");
@@ -54,7 +54,7 @@ test("an administrator who accepts somebody else's concurrent edit sees its valu
   await picture("admin-conflict-kept");
   await field("La page en noir, A4").fill("0,08");
   await dialog.getByRole("button", { name: "Enregistrer", exact: true }).click();
-  await page.getByRole("cell", { name: "0,08 €" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "0,08 €" }));
 
   await goto("/admin/queues?open=school");
   await dialog.getByRole("radio", { name: /^enregistrée/ }).check();

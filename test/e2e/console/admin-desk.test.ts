@@ -1,4 +1,5 @@
 // Counts the clicks that a school office's everyday tasks take, starting from the console's home page.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { fetchUser, shareHall } from "../support/hall.ts";
@@ -110,7 +112,7 @@ test("an administrator gives each pupil of a class 2 € in a few clicks", { ski
   await picture("desk-class");
   if (isSweep) await accessible();
   await click(page.getByRole("dialog").getByRole("button", { name: /Offrir 110,00/ }));
-  await page.getByText(/^110,00.€ offerts à 55 personnes/).waitFor();
+  await waitForAmount(page.getByText(/^110,00.€ offerts à 55 personnes/));
   assert.ok(clicks() <= 5, `${clicks()} clicks`);
   assert.deepEqual(
     [(await fetchUser(box, "eleve-55")).balance, (await fetchUser(box)).balance],

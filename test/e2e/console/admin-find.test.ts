@@ -1,5 +1,6 @@
 // Tests the console's search (Ctrl-K) by keyboard only: it finds records, and runs typed commands after
 // showing what they will do.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { shareConsole, withPreparation } from "../support/browser/shared-console.ts";
 import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "../support/hall.ts";
@@ -51,7 +53,7 @@ test("a top-up typed into the console's search is previewed first, and can be re
   if (isSweep) await accessible();
   await page.keyboard.press("Backspace");
   await page.keyboard.insertText(" espèces");
-  await page.getByRole("option", { name: /Encaisser 5,50.*pour Karim Benali/ }).waitFor();
+  await waitForAmount(page.getByRole("option", { name: /Encaisser 5,50.*pour Karim Benali/ }));
   await picture("find-act");
   await page.keyboard.press("Enter");
   await waitForStatus(
@@ -62,7 +64,7 @@ test("a top-up typed into the console's search is previewed first, and can be re
   await accessible();
   assert.equal((await fetchUser(box, "karim")).balance, 50_000, "the first Enter does nothing");
   await page.keyboard.press("Escape");
-  await page.getByRole("option", { name: /Encaisser 5,50.*pour Karim Benali/ }).waitFor();
+  await waitForAmount(page.getByRole("option", { name: /Encaisser 5,50.*pour Karim Benali/ }));
   assert.equal((await fetchUser(box, "karim")).balance, 50_000, "Escape goes back");
   await page.keyboard.press("Enter");
   await waitForStatus(page, "Entrée confirme");
@@ -104,7 +106,7 @@ test("the console's search releases and deletes jobs by number, and finds other 
   await page.getByRole("combobox", { name: "Chercher une personne" }).waitFor();
 
   await type(page, `liberer ${report?.number} hall`);
-  await page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }).waitFor();
+  await waitForAmount(page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }));
   await page.keyboard.press("Enter");
   await waitForStatus(page, /de Amélie, «.Rapport.», sort sur hall \(prête\)\. Amélie paie 0,30/);
   await picture("find-release");

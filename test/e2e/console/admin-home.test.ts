@@ -1,4 +1,5 @@
 // Tests the console's home page on a site with nine printers: its tasks, and the way to a printer that needs a visit.
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,6 +11,7 @@ import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, password } from "../support/browser/console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -55,10 +57,10 @@ test("an administrator grants a refund request and explains a till's cash shorta
   const tasks = page.getByRole("list", { name: "À faire" }).getByRole("listitem");
   const tiles = page.getByRole("list", { name: "Imprimantes" }).getByRole("listitem");
   await tasks.first().getByText("hall : hors ligne").waitFor();
-  await page.getByText("Il manque 0,50 € dans la caisse").waitFor();
-  await page.getByRole("paragraph").getByText("0,30 €", { exact: true }).waitFor();
+  await waitForAmount(page.getByText("Il manque 0,50 € dans la caisse"));
+  await waitForAmount(page.getByRole("paragraph").getByText("0,30 €", { exact: true }));
   await tiles.first().getByText("hors ligne").waitFor();
-  await page.getByText("9,50 € comptés, 10,00 € attendus").waitFor();
+  await waitForAmount(page.getByText("9,50 € comptés, 10,00 € attendus"));
   const checklist = page.getByRole("region", { name: say("fr", "first-run.title") });
   await checklist.waitFor();
   await picture("admin-home-checklist");

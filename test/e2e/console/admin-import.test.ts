@@ -1,5 +1,6 @@
 // Tests importing a class from one list: pasting, previewing, applying and undoing it, and the same on the
 // command line.
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { draggedFile } from "#test/e2e/support/browser/in-page.mjs";
 import { workbook } from "#test/fixtures/workbook.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { shareHall, startHall } from "../support/hall.ts";
@@ -95,11 +97,11 @@ test("a list of payments needs a name, and its correction shows and books only t
   await page.getByRole("radio", { name: "Encaisser" }).check();
   assert.ok(await page.getByRole("button", { name: /^Importer 0/ }).isDisabled());
   await page.getByLabel("Nom de cette liste").fill("mars");
-  await page.getByText(/yann.:.0,00.€ au lieu de 3,00.€/).waitFor();
+  await waitForAmount(page.getByText(/yann.:.0,00.€ au lieu de 3,00.€/));
   await picture("admin-import-correction");
   await assertAccessible();
   await page.getByRole("button", { name: /^Enregistrer 2,00/ }).click();
-  await page.getByText("18,00 € avant, 20,00 € maintenant.").waitFor();
+  await waitForAmount(page.getByText("18,00 € avant, 20,00 € maintenant."));
   assert.equal((await box.quoin("user", "show", "yann"))["balance"], 0);
 });
 
@@ -215,17 +217,17 @@ test("a class gets 2.00 each after a preview, and neither gifts nor carried-over
   await page.getByRole("radio", { name: "Reprendre" }).check();
   await picture("verbs-import");
   await page.getByRole("button", { name: "Importer 2 personnes" }).click();
-  await page.getByText("0,00 € avant, 4,00 € maintenant.").waitFor();
+  await waitForAmount(page.getByText("0,00 € avant, 4,00 € maintenant."));
 
   await moveTo(page, "/admin/departments/6A");
   await page.getByRole("button", { name: "Offrir du crédit à tous" }).click();
   await page.getByRole("dialog").getByLabel("Montant").fill("2");
-  await page.getByText(/2,00.€ pour chacune des 2 personnes.*4,00.€ au plus/).waitFor();
+  await waitForAmount(page.getByText(/2,00.€ pour chacune des 2 personnes.*4,00.€ au plus/));
   assert.equal((await box.quoin("user", "show", "lina"))["balance"], 30_000);
   await picture("verbs-class");
   await accessible();
   await page.getByRole("button", { name: /Offrir 4,00/ }).click();
-  await page.getByText(/4,00.€ offerts à 2 personnes/).waitFor();
+  await waitForAmount(page.getByText(/4,00.€ offerts à 2 personnes/));
   const { own, balance } = await box.quoin("user", "show", "lina");
   assert.deepEqual([own, balance, await readTakings()], [30_000, 50_000, takings]);
   const report = JSON.stringify(await box.quoin("report", "transactions"));

@@ -1,12 +1,15 @@
 // Tests the console's forms for moving or refunding a charge, for VAT, for guests' credit and for leavers'
 // pay-outs, and what the reports say of budgets and of saved paper after real prints.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, say } from "#words/index.ts";
 import { addPerson, printJob, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
 import { fetchUser, shareHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -80,7 +83,7 @@ test("a job's refund form books what was typed, and derives the pages or the amo
     await box.quoin("job", "release", job, "--printer", "hall", "--purse", "credit");
     await waitForEndedJobs(box, ended.length + 1);
     await moveTo(page, `/admin/jobs/ended?open=${job}`);
-    await page.getByRole("button", { name: /^Rembourser 0,30/ }).waitFor();
+    await waitForAmount(page.getByRole("button", { name: /^Rembourser 0,30/ }));
     for (const [label, text] of Object.entries(typed)) await page.getByLabel(label).fill(text);
     await page.getByRole("dialog").getByLabel(say("fr", "admin.credit.reason")).fill("Pages tachées");
     await page.getByRole("button", { name: /^Rembourser 0,/ }).click();
@@ -102,10 +105,9 @@ test("the console can make VAT due on payments, at a decimal rate", { skip, time
   await page.keyboard.type("5,5");
   await picture("vat-rule");
   await page.getByRole("button", { name: say("fr", "page.save") }).click();
-  const rule = await until("the rule", async () => {
-    const saved = await box.client.call("GET /api/v1/ledger/vat-rule", {});
-    return saved.due === "payment" ? saved : undefined;
-  });
+  const readRule = () => box.client.call("GET /api/v1/ledger/vat-rule", {});
+  await untilEqual("the rule", async () => (await readRule()).due, "payment");
+  const rule = await readRule();
   assert.equal(rule.permille, 55);
 });
 
@@ -118,7 +120,7 @@ test("the console records a former user's remaining credit as paid out", { skip,
   await page.getByLabel(say("fr", "payouts.reference")).fill("SEPA 118");
   await picture("pay-outs");
   await page.keyboard.press("Enter");
-  await page.getByRole("status").filter({ hasText: /5,00/ }).waitFor();
+  await waitForAmount(page.getByRole("status").filter({ hasText: /5,00/ }));
   assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
   await page.getByText(fill("fr", "payouts.none", {})).waitFor();
 });

@@ -1,5 +1,6 @@
 // Tests the console in unusual conditions: missing permissions, signed out elsewhere, another language, a
 // phone, and many users.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Browser } from "playwright-core";
@@ -7,6 +8,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob, waitForPricedJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -93,7 +95,7 @@ test("a user without a role is refused the console and pointed to the portal", {
 test("the console remembers the chosen language", { skip, timeout }, async (t) => {
   const { box } = await shared();
   const { page } = await openConsole(t, box, { language: "en" }, "/admin/accounts/amelie?tab=statement");
-  await page.getByRole("cell", { name: "+€5.00" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "+€5.00" }));
   const choices = [
     ["Français", "Relevé"],
     ["English", "Statement"],

@@ -1,7 +1,9 @@
 // Tests the price form: changes that are scheduled for a later day, and prices by size, colour and side.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall } from "../support/hall.ts";
@@ -66,8 +68,8 @@ test("a new price list has A3 at twice A4, and holds a price for each size, colo
   await field("A3 couleur").fill("0,50");
   await field("A4 noir recto verso (la face)").fill("0,04");
   // Eight black pages and two in colour.
-  await form.getByText(/^En A3.*1,80/).waitFor();
-  await form.getByText(/recto verso.*0,92/i).waitFor();
+  await waitForAmount(form.getByText(/^En A3.*1,80/));
+  await waitForAmount(form.getByText(/recto verso.*0,92/i));
   for (const size of ["phone", "desk"] as const) {
     await page.setViewportSize(sizes[size]);
     await field("A5 couleur").scrollIntoViewIfNeeded();
@@ -75,7 +77,7 @@ test("a new price list has A3 at twice A4, and holds a price for each size, colo
   }
   await assertAccessible();
   assert.deepEqual(await save(), [2000, { "a3.color": 5000, "a4.mono.duplex": 400 }]);
-  await page.getByText(/^0,10.€ \/ 0,50.€$/).waitFor();
+  await waitForAmount(page.getByText(/^0,10.€ \/ 0,50.€$/));
   await page.getByRole("link", { name: "ecole", exact: true }).click();
   await field("A3 couleur").fill("");
   assert.deepEqual(await save(), [2000, { "a4.mono.duplex": 400 }]);

@@ -1,4 +1,5 @@
 // Tests a printer in the console: its toner and ink, and a test page.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attribute, integer, keyword } from "#ipp-protocol/build.ts";
@@ -6,6 +7,7 @@ import { tags } from "#ipp-protocol/message.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { noIppeveprinter, startIppeveprinter } from "#test/fakes/printers/ippeveprinter.ts";
 import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fetchEndedJobs, hallConfig, until } from "../support/box-process.ts";
@@ -258,7 +260,7 @@ test("one click in the console switches a queue from held to direct printing, an
     .getByText("directe")
     .click();
   await page.getByText("Le boîtier choisit une imprimante prête").waitFor();
-  await until("the pool", async () => (await mode())[0] === "direct" || undefined);
+  await untilEqual("the pool", async () => (await mode())[0], "direct");
   await picture("admin-queue-pool");
   await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
 });

@@ -1,10 +1,12 @@
 // Tests personal data in the browser: retention periods, a user's own export, erasing a user, and importing
 // credit from another product.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { readDownloadText, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { expandSections, openPortalAsAmelie, tab } from "../support/browser/portal-person.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
@@ -48,7 +50,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   assert.equal(file.suggestedFilename(), "amelie.html");
   assert.match(await readDownloadText(file), /Données personnelles de Amélie|Personal data of Amélie/);
   await page.getByRole("button", { name: "Effacer cette personne" }).click();
-  await page.getByText("Remboursez d'abord les 5,00 € restants.").waitFor();
+  await waitForAmount(page.getByText("Remboursez d'abord les 5,00 € restants."));
   const paidOut = { amount: money(-(await fetchUser(box)).balance), reason: "remboursé" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params: { login: "amelie" },
@@ -85,7 +87,7 @@ test("credit imported from Gespage shows totals before and after, and is granted
   await picture("admin-import-credit");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 2 personnes" }).click();
-  await page.getByText("Crédit de ces personnes : 0,00 € avant, 20,00 € maintenant.").waitFor();
+  await waitForAmount(page.getByText("Crédit de ces personnes : 0,00 € avant, 20,00 € maintenant."));
   assert.equal((await fetchUser(box, "karim")).balance, 125_000);
 });
 

@@ -1,11 +1,14 @@
 // Tests a restore in a real browser: after a backup, a credit change and a restore, the old credit is back.
 // Refusals must give their reason.
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { newDirectory, removeDirectory, until } from "../support/box-process.ts";
+import { newDirectory, removeDirectory } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, password } from "../support/browser/console.ts";
 import { fetchUser, startHall } from "../support/hall.ts";
@@ -37,7 +40,7 @@ test("restoring a backup in the console undoes a later top-up and signs everybod
   await page.getByRole("button", { name: "Envoyer et vérifier" }).click();
   await page.getByText("Contenu de la sauvegarde").waitFor();
   await page.getByText("quoin, celui-ci").waitFor();
-  await page.getByText(/1 mouvement du.*100,00\s€ encaissés/).waitFor();
+  await waitForAmount(page.getByText(/1 mouvement du.*100,00\s€ encaissés/));
   await picture("admin-restore", true);
   await accessible();
 
@@ -54,9 +57,10 @@ test("restoring a backup in the console undoes a later top-up and signs everybod
   assert.equal((await fetchUser(box)).balance, 1_050_000);
   await page.getByLabel("Votre mot de passe").fill(password);
   await act.click();
-  await until(
+  await untilEqual(
     "the old credit",
-    async () => (await fetchUser(box).catch(() => undefined))?.balance === 50_000 || undefined,
+    async () => (await fetchUser(box).catch(() => undefined))?.balance,
+    50_000,
   );
   await page.getByLabel("Mot de passe", { exact: true }).waitFor();
   await page.getByRole("button", { name: /Mot de passe.*perdu/ }).waitFor();

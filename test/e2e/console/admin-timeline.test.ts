@@ -1,13 +1,15 @@
 // Counts the clicks of two daily help desk tasks: finding out why a user could not print, and deleting a
 // stuck job and undoing that.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { money } from "#domain/money/money.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { printJob, until } from "../support/box-process.ts";
+import { printJob } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { moveTo } from "../support/browser/shared-console.ts";
@@ -149,7 +151,7 @@ test("a stuck job is deleted and restored in three clicks, and without undo its 
   await remove();
   await page.keyboard.press("Enter");
   await page.getByText("1 impression est supprimée.").waitFor();
-  await until("the job to be gone", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
+  await untilEqual("the job to be gone", async () => (await fetchHeldJobs(box)).length, 0);
   const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.by, row?.reason, row?.title],

@@ -1,10 +1,12 @@
 // Tests groups, a user's sixteen fields, loaned cards and guests in the console, as a secretary uses them.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsolePage } from "../support/browser/console.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
@@ -101,7 +103,7 @@ test("the console edits a user's fields in place, lends a card and issues a gues
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts/amelie");
   await page.getByText(/^Amélie a le droit d'imprimer en noir et en couleur/).waitFor();
   await page.getByText("Peut imprimer", { exact: true }).waitFor();
-  await page.getByText("+5,00 €").waitFor();
+  await waitForAmount(page.getByText("+5,00 €"));
   assert.equal(await countInputs(page), 0);
   await openRecordTab(page, "Réglages");
   await page.getByText("Répertoire personnel").waitFor();
@@ -233,12 +235,12 @@ test("a department's open console page shows a member's new print and its cost w
     body: { pages: 3, span: "month" },
   });
   const { page, picture } = await consoleOn("/admin/departments/2de%20B");
-  await page.getByText("0,00 €").waitFor();
+  await waitForAmount(page.getByText("0,00 €"));
   await printJob(box.ready.ipp, buildCalibrationPdf("Volcans"), "samir", "Volcans");
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box, "04C3D4");
   await page.getByRole("link", { name: "Volcans" }).waitFor();
-  await page.getByText("0,30 €").nth(1).waitFor();
+  await waitForAmount(page.getByText("0,30 €").nth(1));
   await picture("unit-department");
 
   await moveTo(page, "/admin");

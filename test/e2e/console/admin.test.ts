@@ -1,4 +1,5 @@
 // Tests the console in a real browser against a real box: setup, users and their credit, jobs and search.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
@@ -6,6 +7,7 @@ import { startFakePrinter } from "#test/fakes/printer.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob, removeDirectory, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, openConsolePage } from "../support/browser/console.ts";
 import { moveTo, shareConsole } from "../support/browser/shared-console.ts";
@@ -38,17 +40,17 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await page.getByLabel("La page en couleur, A4").fill("0,2");
   await page.getByLabel("A3", { exact: true }).fill("2");
   // The form's example price: 8 black pages at 0.05 and 2 colour pages at 0.20. It costs double in A3.
-  await page.getByText("0,80 €", { exact: true }).waitFor();
-  await page.getByText("En A3 : 1,60 €").waitFor();
+  await waitForAmount(page.getByText("0,80 €", { exact: true }));
+  await waitForAmount(page.getByText("En A3 : 1,60 €"));
   await page.getByRole("button", { name: "Ajouter un groupe" }).click();
   await page.getByPlaceholder("Groupe").fill("personnel");
   await page.getByLabel("Coefficient pour personnel").fill("0,5");
-  await page.getByText("Pour personnel : 0,40 €").waitFor();
+  await waitForAmount(page.getByText("Pour personnel : 0,40 €"));
   await page.getByLabel("TVA (%)").fill("5,5");
   await picture("admin-price-form");
   await accessible();
   await page.getByRole("dialog").getByRole("button", { name: "Ajouter un tarif" }).click();
-  await page.getByRole("cell", { name: "0,20 €" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "0,20 €" }));
   const [price] = (await box.client.call("GET /api/v1/prices", {})).prices;
   assert.deepEqual([price?.groups, price?.vat], [{ personnel: 500 }, 55]);
   await picture("admin-prices");
@@ -67,7 +69,7 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await picture("admin-printer");
   if (isSweep) await accessible();
   await openConsolePage(page, "Appareils", "Imprimantes");
-  await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }));
 
   await page.goto(new URL("/admin/queues", box.ready.http).href);
   await page.getByRole("button", { name: "Ajouter une file" }).click();
@@ -135,15 +137,15 @@ test("the console adds a user, gives credit, a card and a code, and closes the a
   await page.getByLabel("Montant").first().fill("5,00");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces à l'accueil");
   await page.getByRole("button", { name: /Encaisser 5,00/ }).click();
-  await page.getByText("5,00 € encaissés pour Karim Benali.").waitFor();
-  await page.getByRole("cell", { name: "+5,00 €" }).waitFor();
+  await waitForAmount(page.getByText("5,00 € encaissés pour Karim Benali."));
+  await waitForAmount(page.getByRole("cell", { name: "+5,00 €" }));
   assert.equal((await fetchUser(box, "karim")).balance, 50_000);
   await chooseRareAct(page, "Corriger le crédit");
   await page.getByLabel("Montant").first().fill("-0,50");
   await page.getByLabel("Motif", { exact: true }).fill("Erreur de caisse");
   await page.getByRole("button", { name: /Corriger de/ }).click();
-  await page.getByRole("cell", { name: "-0,50 €" }).waitFor();
-  await page.getByRole("cell", { name: "4,50 €" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "-0,50 €" }));
+  await waitForAmount(page.getByRole("cell", { name: "4,50 €" }));
 
   await editFact(page, "Cartes");
   await page.getByLabel("Numéro de carte").fill("04A1B2C3D4");
@@ -186,7 +188,7 @@ test("the console retries a top-up whose response was lost, and it is credited o
   await page.getByRole("button", { name: /Encaisser 2,50/ }).click();
   await page.getByText("Il redémarre peut-être.").waitFor();
   await picture("admin-account-lost");
-  await page.getByText("2,50 € encaissés pour Amélie.").waitFor();
+  await waitForAmount(page.getByText("2,50 € encaissés pour Amélie."));
   assert.deepEqual([lost, (await fetchUser(box)).balance], [2, 75_000]);
 });
 
@@ -212,7 +214,7 @@ test("held jobs are listed, assigned, released and deleted in the console", {
   assert.equal((await fetchHeldJobs(box)).filter(({ deleting }) => !deleting).length, 2);
 
   await page.getByRole("link", { name: "Exposé" }).click();
-  await page.getByRole("button", { name: /Libérer sur hall · 0,30/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Libérer sur hall · 0,30/ }));
   await picture("admin-job");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: /Libérer sur hall/ }).click();
@@ -234,7 +236,7 @@ test("held jobs are listed, assigned, released and deleted in the console", {
   await page.getByRole("option", { name: "Karim Benali (karim)" }).click();
   await page.getByLabel("Motif, noté au journal").fill("Il l'a demandé à l'accueil");
   await page.getByRole("button", { name: "Attribuer" }).click();
-  await page.getByRole("button", { name: /Libérer sur hall · 0,30/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Libérer sur hall · 0,30/ }));
   await picture("admin-assigned");
   await page.getByRole("button", { name: /Libérer sur hall/ }).click();
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();

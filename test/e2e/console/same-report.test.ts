@@ -1,5 +1,6 @@
 // Tests reports in a cluster. Three boxes produce byte-identical report files. The report on a finished day
 // is mailed once, even if the cluster's leader dies before sending it.
+
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { dateOf, systemClock } from "#runtime/clock.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
@@ -50,18 +52,19 @@ test("three boxes produce identical report files, and mail a report once even if
   for (const [i, department] of departments.entries()) {
     await client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { department } });
     const box = boxes.at(i);
-    await until(
-      async () =>
-        (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).department ===
-        department,
+    await untilEqualInCluster(
       "the box knows the department",
+      async () =>
+        (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).department,
+      department,
     );
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", `Essay ${i}`);
     await waitForPricedJobs(box, 1);
     await releaseWithCard(box);
-    await until(
-      async () => (await box.rows()).filter(({ kind }) => kind === "job").length === i + 1,
+    await untilEqualInCluster(
       "it is printed",
+      async () => (await box.rows()).filter(({ kind }) => kind === "job").length,
+      i + 1,
     );
   }
   const upTo = await rowsAt(boxes.at(departments.length - 1));

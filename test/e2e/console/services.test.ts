@@ -1,4 +1,5 @@
 // Tests the states of a box's services, and that their tests try the real thing and are remembered.
+
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm, truncate } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { ServiceName } from "#features/diagnosis/routes/services.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
-import { until } from "../support/boxes.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { shareHall } from "../support/hall.ts";
 
 const shared = shareHall();
@@ -62,7 +63,7 @@ test("the backup test reads the stored file, and notices when it is cut short or
   const folder = await mkdtemp(join(tmpdir(), "quoin-backups-"));
   t.after(() => rm(folder, { recursive: true }));
   await (await call()).call("PUT /api/v1/nightly-backup", { body: { folder } });
-  await until(async () => (await read("backup"))?.canTest === true, "the first backup is made");
+  await untilEqualInCluster("the first backup is made", async () => (await read("backup"))?.canTest, true);
   assert.equal((await run("backup")).test?.passed, true);
   const file = join(folder, (await readdir(folder)).find((name) => name.endsWith(".backup")) ?? "");
   await truncate(file, 600);

@@ -1,5 +1,6 @@
 // Counts the taps of users' most common tasks: printing two pages in black from a phone, printing one
 // document at the terminal, and four tasks about their money and data.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
@@ -14,6 +15,7 @@ import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key, say } from "#words/index.ts";
 import { printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { readDownloadText, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openKioskScreen, readQrCodeUrl } from "../support/browser/kiosk-screen.ts";
 import { expandSections, openPortalAsAmelie, tab } from "../support/browser/portal-person.ts";
@@ -60,14 +62,14 @@ test("printing two black pages from a phone takes at most six taps after scannin
   for (const number of [1, 2])
     await page.getByRole("button", { name: say("fr", "portal.pages.one", { page: number }) }).click();
   await page.getByText(say("fr", "portal.in-black"), { exact: true }).click();
-  await page.getByRole("button", { name: /^Imprimer 2 pages à hall · 0,10/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /^Imprimer 2 pages à hall · 0,10/ }));
   await accessible();
   assert.deepEqual(await page.evaluate(smallTargets, 40), []);
   await picture("clicks-phone-options", true);
   await button(2).click();
   const presses = await page.evaluate(pressesSoFar);
   assert.ok(presses <= 6, `${presses} touches`);
-  await page.getByText(/2 pages en cours d'impression à hall · 0,10/).waitFor();
+  await waitForAmount(page.getByText(/2 pages en cours d'impression à hall · 0,10/));
   const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.printer, row?.impressions, row?.charged], ["hall", 2, 1_000]);
   assert.deepEqual([printer.paper.length, upstairs.paper.length], [2, 0]);
@@ -109,7 +111,7 @@ test("printing at the touch screen takes two taps after the card, even if anothe
   await page.getByText(say("fr", "kiosk.portal")).waitFor();
   await card();
   const row = page.getByRole("button", { name: /Rapport/ });
-  await row.getByText(/0,30/).waitFor();
+  await waitForAmount(row.getByText(/0,30/));
   await page.locator("[data-settling=false]").waitFor();
   const keySigns = page.locator("kbd:visible");
   assert.equal(await keySigns.count(), 0, "a touch screen shows no keypad signs");
@@ -162,7 +164,7 @@ test("a voucher, a transfer, a refund request and a data export each take three 
       await tab(page, "portal.account").click();
       await type("voucher.code", codes[0] ?? "");
       await press("voucher.redeem");
-      await page.getByText(/^2,00\s€ ajoutés/).waitFor();
+      await waitForAmount(page.getByText(/^2,00\s€ ajoutés/));
     }),
     refund: await touches(async () => {
       await tab(page, "portal.history").click();
@@ -175,7 +177,7 @@ test("a voucher, a transfer, a refund request and a data export each take three 
       await tab(page, "portal.account").click();
       await type("pay.give.to", "hugo");
       await press("pay.give.act", { amount: "1,00 €" });
-      await page.getByText(/^1,00\s€ donnés? à Hugo/).waitFor();
+      await waitForAmount(page.getByText(/^1,00\s€ donnés? à Hugo/));
     }),
   };
   await assertAccessible();

@@ -1,9 +1,11 @@
 // Tests a copier in a real browser: setting it up in the console with three trial copies, and using its
 // simulated panel below the screen.
+
 import { test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startCopier } from "#test/fakes/copiers/copier.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { hallConfig, printJob, until } from "../support/box-process.ts";
@@ -92,9 +94,7 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
   await pressKeys(box, "***");
-  await until("the charge", async () =>
-    (await fetchUser(box)).balance === money(49_000) ? true : undefined,
-  );
+  await untilEqual("the charge", async () => (await fetchUser(box)).balance, money(49_000));
 
   // Test a copier at which users type their own codes. The pages in an uploaded file of counts per code are
   // charged. Uploading an older file then raises an alarm. That file is accepted once the operator declares

@@ -1,10 +1,12 @@
 // Tests a copier at a terminal: seven copies by a signed-in user cost seven times the copy price, and appear
 // in their usage chart.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { startCopier } from "#test/fakes/copiers/copier.ts";
 import { startModule } from "#test/fakes/devices/io-module.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fetchEndedJobs, hallConfig, until } from "../support/box-process.ts";
 import { signInToOwnPage } from "../support/browser/own-page.ts";
@@ -78,8 +80,7 @@ test("after a copier's setup test, seven copies are charged and appear in the us
 test("a box killed during a copier session charges every page once and locks the copier again", async (t) => {
   const module = await startModule();
   const { box } = await startHallInOwnProcess(t);
-  const isOpen = (wanted: boolean) =>
-    until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
+  const isOpen = (wanted: boolean) => untilEqual(`the relay to be ${wanted}`, () => module.isOpen(), wanted);
   const body = {
     address: "127.0.0.1",
     terminal: "hall",

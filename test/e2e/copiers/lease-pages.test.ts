@@ -1,10 +1,12 @@
 // Tests leases in a real browser: entering one from its printer's page, and dropping an invoice on it.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { invoiceHead, invoiceRows } from "#test/daemon/features/leases/lease-fixture.ts";
 import { isInSight } from "#test/e2e/support/browser/in-page.mjs";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall } from "../support/hall.ts";
@@ -70,7 +72,7 @@ test("the console records a printer lease, checks an uploaded invoice against it
   await press("page.save");
   await page.getByText(/facturé 0,0042\s€, prévu 0,004\s€/).waitFor();
 
-  await page.getByText(/5,40\s€ HT à réclamer/).waitFor();
+  await waitForAmount(page.getByText(/5,40\s€ HT à réclamer/));
   await page.getByRole("dialog").waitFor({ state: "hidden" });
   await press("lease.invoice.add");
   await field("lease.invoice.kind").selectOption("credit");

@@ -40,7 +40,9 @@ test("low toner is forecast and ordered by one mail, and daily page counts survi
   const waitForReadings = (count: number) =>
     until(`${count} readings`, async () => {
       const { readings } = await box.client.call("GET /api/v1/meter-readings", { query: {} });
-      return readings.length === count ? readings : undefined;
+      if (readings.length < count) return undefined;
+      assert.equal(readings.length, count);
+      return readings;
     });
   await furnishBox(box, printer.uri);
   await waitForReadings(1);

@@ -69,8 +69,9 @@ test("scans received while the file server is down reach the signed-in user's fo
   await transport.sendMail({ ...to, attachments: [{ filename: "Scan0002.pdf", content: document }] });
   const waiting = await until("both scans to wait", async () => {
     const found = await scansIn(box);
-    return found.length === 2 && found.every(({ problem }) => problem === "folder-away") ? found : undefined;
+    return found.length >= 2 && found.every(({ problem }) => problem === "folder-away") ? found : undefined;
   });
+  assert.equal(waiting.length, 2);
   assert.deepEqual(
     waiting.map(({ login, pages }) => [login, pages]),
     [
@@ -81,8 +82,9 @@ test("scans received while the file server is down reach the signed-in user's fo
   assert.deepEqual(await fetchHeldJobs(box), [], "a scan is no document to print");
   const booked = await until("both scans to be booked", async () => {
     const rows = (await fetchEndedJobs(box)).filter(({ service }) => service === "scan");
-    return rows.length === 2 ? rows : undefined;
+    return rows.length >= 2 ? rows : undefined;
   });
+  assert.equal(booked.length, 2);
   assert.deepEqual(
     booked.map(({ login, impressions }) => [login, impressions]),
     [

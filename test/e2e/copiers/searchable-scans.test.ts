@@ -1,4 +1,5 @@
 // Tests searchable scans with a real box, Tesseract and real WebDAV servers, from the scanner to the cloud.
+
 import assert from "node:assert/strict";
 import { chmod, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startNextcloud } from "#test/fakes/nextcloud.ts";
 import { startWebdavServer } from "#test/fakes/webdav-server.ts";
 import { extractText, letterLines, scanSheet } from "#test/fixtures/scanned-text.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
@@ -37,19 +39,19 @@ const terminal = "hall";
 const listScans = async (box: TestBox) => (await box.client.call("GET /api/v1/scans", {})).scans;
 type ListedScan = Awaited<ReturnType<typeof listScans>>[number];
 
-const waitForScans = (
+async function waitForScans(
   box: TestBox,
   count: number,
   matches: (scan: ListedScan) => unknown,
-): Promise<ListedScan[]> =>
-  until(
-    `${count} scans with ${matches}`,
-    async () => {
-      const found = (await listScans(box)).filter(matches);
-      return found.length === count ? found : undefined;
-    },
-    recognitionMs,
-  );
+): Promise<ListedScan[]> {
+  const findEnough = async (): Promise<ListedScan[] | undefined> => {
+    const found = (await listScans(box)).filter(matches);
+    return found.length < count ? undefined : found;
+  };
+  const found = await until(`${count} scans with ${matches}`, findEnough, recognitionMs);
+  assert.equal(found.length, count);
+  return found;
+}
 
 const tapCard = (box: TestBox): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
@@ -95,9 +97,10 @@ test("a scan delivered to Nextcloud is searchable, down to a word on page 7", {
   const screen = await openSession(box, "/kiosk", { token: address.split("#")[1] });
   await tapCard(box);
   await screen("POST", "/kiosk/scan", { scanner: "copier", color: "color", duplex: false, to: "cloud" });
-  await until(
+  await untilEqual(
     "the scan",
-    async () => (await screen("PUT", "/kiosk/scan", { act: "send" }))["state"] === "done" || undefined,
+    async () => (await screen("PUT", "/kiosk/scan", { act: "send" }))["state"],
+    "done",
   );
   const [scan] = await waitForScans(box, 1, ({ arrivedAt, problem }) => arrivedAt ?? problem);
   assert.deepEqual([scan?.problem, scan?.recognition], [undefined, "done"]);

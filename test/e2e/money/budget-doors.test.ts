@@ -1,10 +1,12 @@
 // Tests budgets as people meet them: an administrator opens one in the console, a teacher without credit prints
 // for her department in the portal and at a touch screen, and as its head she watches it and adds a colleague.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, type TestBox } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout, type Window } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -76,7 +78,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
   await panel.getByLabel("Montant").fill("40");
   await panel.getByLabel("Motif").fill("Dotation");
   await panel.getByRole("button", { name: "Allouer" }).click();
-  await desk.page.getByText("+40,00 €").waitFor();
+  await waitForAmount(desk.page.getByText("+40,00 €"));
   await desk.page.getByText(/Motif.*Dotation/).waitFor();
   await panel.waitFor({ state: "detached" });
   assert.equal(await countInputs(desk.page), 0);
@@ -101,7 +103,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
 
   await page.getByRole("link", { name: "Compte" }).click();
   const budget = page.getByRole("region", { name: "Budget « Lettres »" });
-  await budget.getByText("49,70 €").waitFor();
+  await waitForAmount(budget.getByText("49,70 €"));
   await page.getByText("Membres et dépenses").click();
   await page.getByLabel("Identifiant du nouveau membre").fill("colette");
   await page.getByRole("region", { name: "Membres" }).getByRole("button", { name: "Ajouter" }).click();
@@ -113,7 +115,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
   await pressKeys(box, "#");
   await waitForScreen(box, /Paid by Lettres · €49\.70 left/);
   await pressKeys(box, "#");
-  await budget.getByText("49,40 €").waitFor();
+  await waitForAmount(budget.getByText("49,40 €"));
   await page
     .getByRole("region", { name: /^Dépenses/ })
     .getByText("Colette Roux")
@@ -123,7 +125,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
   await takePictures(portal, "budget-head");
   await portal.assertAccessible();
 
-  await desk.page.getByText("49,40 €", { exact: true }).waitFor();
+  await waitForAmount(desk.page.getByText("49,40 €", { exact: true }));
   await desk.page.goto(new URL(`/admin/budgets?open=${letters}`, box.ready.http).href);
   await desk.page.getByRole("heading", { name: /^Budget «.Lettres.»/, level: 1 }).waitFor();
   await desk.page.getByText("Colette Roux", { exact: true }).waitFor();
@@ -132,7 +134,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
   await desk.page.getByRole("main").getByRole("link", { name: "Budgets" }).first().click();
   await takePictures(desk, "budgets");
   await desk.page.getByRole("button", { name: "Changer en budget" }).click();
-  await desk.page.getByRole("row", { name: /Sciences.*19,70/ }).waitFor();
+  await waitForAmount(desk.page.getByRole("row", { name: /Sciences.*19,70/ }));
 });
 
 test("a teacher who changes the payer from her department's budget to herself at the touch screen is charged personally", {

@@ -1,4 +1,5 @@
 // Tests the cash desk in a real browser: serving a queue of customers, the evening count, and vouchers.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import type { TestBox } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -113,7 +115,7 @@ test("a cashier tops up each customer by card, amount and Enter, and the till's 
   const count = page.getByRole("dialog");
   await count.getByLabel(words("till.form.cash")).fill(`${50 + 5 * (customerCount - 1) - 1},50`);
   await count.getByRole("button", { name: words("till.count.act") }).click();
-  await count.getByText(/^Il manque 0,50/).waitFor();
+  await waitForAmount(count.getByText(/^Il manque 0,50/));
   await picture("cash-desk-count");
   await count.getByRole("button", { name: words("till.count.sure") }).click();
   await page.getByRole("heading", { name: words("till.open") }).waitFor();
@@ -157,8 +159,8 @@ test("an auditor sees a till's cash count, its discrepancy and its current conte
   const { page, picture } = window;
   await signInDirectly(window, box, params.login);
   await page.goto(new URL("/admin/cash-desk/closings?till=annexe", box.ready.http).href);
-  await page.getByRole("cell", { name: /[-−]1,30/ }).waitFor();
-  await page.getByText(/^Annexe .* 18,70/).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: /[-−]1,30/ }));
+  await waitForAmount(page.getByText(/^Annexe .* 18,70/));
   assert.equal(await page.getByRole("button", { name: words("till.add") }).count(), 0);
   await picture("closings-of-auditor");
   await page.setViewportSize({ width: 390, height: 760 });
@@ -193,8 +195,8 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   ];
   await page.getByLabel(words("import.paste")).fill(["Numéro;Valeur;Fin", ...cards].join("\n"));
   await page.getByRole("button", { name: words("import.read") }).click();
-  await page.getByRole("row", { name: /^Total 2 15,00/ }).waitFor();
-  await page.getByRole("row", { name: /^3 avril 2099 1 5,00/ }).waitFor();
+  await waitForAmount(page.getByRole("row", { name: /^Total 2 15,00/ }));
+  await waitForAmount(page.getByRole("row", { name: /^3 avril 2099 1 5,00/ }));
   await page.getByRole("radio", { name: words("voucher.origin.carried-over"), exact: true }).check();
   await picture("vouchers-import");
   await page.getByRole("button", { name: "Importer 2 cartes" }).click();
@@ -213,6 +215,6 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   await phone.page.goto(new URL("/my/account", box.ready.http).href);
   await phone.page.getByLabel(words("voucher.code")).fill(codes[0] ?? "");
   await phone.page.keyboard.press("Enter");
-  await phone.page.getByText(/^2,00\s€ ajoutés/).waitFor();
+  await waitForAmount(phone.page.getByText(/^2,00\s€ ajoutés/));
   await phone.picture("voucher-portal");
 });

@@ -1,11 +1,13 @@
 // Tests paying for one print by bank card, and a vending machine that charges a user's credit, through
 // simulated MDB adapters on a serial line.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { CardOnReader, type MdbAdapter, VendingMachine } from "#test/fakes/devices/mdb-adapter.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, newDirectory, type TestBox, until } from "../support/box-process.ts";
 import {
@@ -55,7 +57,7 @@ async function sendAsVisitor({ client, ready }: TestBox): Promise<string> {
 }
 
 async function holdCard(card: CardOnReader): Promise<void> {
-  await until("the reader to ask for a card", async () => card.state === "VEND" || undefined);
+  await untilEqual("the reader to ask for a card", () => card.state, "VEND");
   card.hold();
 }
 
@@ -75,7 +77,7 @@ test("a bank card pays for a visitor's print in full or not at all", { skip }, a
   await waitForScreen(box, /Hold your card/);
   await holdCard(card);
   await waitForScreen(box, /printed|came out|charged/);
-  await until("the sale to end", async () => card.state === "IDLE" || undefined);
+  await untilEqual("the sale to end", () => card.state, "IDLE");
   assert.equal(card.balance, 970);
   assert.equal((await cash(box))?.card, 3_000);
   assert.equal(printer.jobs.length, 1);
@@ -108,7 +110,7 @@ test("after a jam, the unspent part of a visitor's bank card payment becomes a v
   await until("the first side", async () => printer.paper.length > sides || undefined);
   await box.quoin("job", "stop", String(job?.number));
   await waitForScreen(box, /refunded|given back|came out/);
-  await until("the sale to end", async () => card.state === "IDLE" || undefined);
+  await untilEqual("the sale to end", () => card.state, "IDLE");
   const charged = 1_000 - card.balance;
   assert.equal(charged, 30, "MDB knows no part of an amount");
   await pressKeys(box, "*");
@@ -148,16 +150,18 @@ test("a vending machine charges the signed-in user, and refunds if nothing is di
     params: { terminal: "hall" },
     body: { number: "C0FFEE" },
   });
-  await until("the credit on the machine", async () => (machine.credit === 500 ? true : undefined));
+  await untilEqual("the credit on the machine", () => machine.credit, 500);
   machine.choose(80, 5);
-  await until("the rest on the machine", async () => machine.credit === 420 || undefined);
+  await untilEqual("the rest on the machine", () => machine.credit, 420);
   assert.deepEqual([machine.sold, (await fetchUser(box)).balance], [1, money(42_000)]);
   machine.outcome = "failure";
   machine.choose(80, 5);
-  await until("the failure", async () =>
-    machine.received.filter((line) => line.startsWith("C,VEND")).length === 2 ? true : undefined,
+  await untilEqual(
+    "the failure",
+    () => machine.received.filter((line) => line.startsWith("C,VEND")).length,
+    2,
   );
-  await until("the money back", async () => machine.credit === 420 || undefined);
+  await untilEqual("the money back", () => machine.credit, 420);
   machine.choose(9_900, 5);
   await until("a refusal", async () => (machine.denied > 1 ? true : undefined));
   assert.equal((await fetchUser(box)).balance, money(42_000));

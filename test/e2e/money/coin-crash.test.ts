@@ -1,5 +1,6 @@
 // Tests that no coin is lost or counted twice when the box is killed, the cable is pulled or the acceptor
 // loses power. Each coin is credited to whoever inserted it, or listed for review.
+
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { type TestContext, test } from "node:test";
 import { systemClock } from "#runtime/clock.ts";
 import { newMachine, type PluggedMachine, plugInMachine } from "#test/fakes/devices/cash-machine.ts";
 import { Chance } from "#test/fuzz/chance.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
@@ -193,9 +195,10 @@ test(
     const rows = async () =>
       (await hall.box.rows()).filter((row) => row.kind === "top-up" && row.till?.act === "paid").length;
     const listed = async () => (await hall.unclaimed()).reduce((sum, { coins: n = 0 }) => sum + n, 0);
-    await until(
+    await untilEqual(
       "each coin to be credited or listed",
-      async () => ((await rows()) + (await listed()) === hall.count ? true : undefined),
+      async () => (await rows()) + (await listed()),
+      hall.count,
       20_000,
     ).catch(async (error: Error) => {
       throw new Error(

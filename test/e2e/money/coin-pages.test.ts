@@ -1,11 +1,14 @@
 // Tests coins in a real browser: the terminal's screen shows the inserted amount, and an operator enters the
 // counted contents of the coin acceptor in the console.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "#domain/money/money.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { hallConfig, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -35,15 +38,15 @@ test("inserted coins are shown and returned at the touch screen, and counted in 
         .catch(() => undefined),
     );
   await drop(20_000);
-  await page.getByText("Crédit 7,00 €").waitFor();
+  await waitForAmount(page.getByText("Crédit 7,00 €"));
   await shows("Aucun document à votre nom", "coins-inserted");
   await page.setViewportSize({ width: 480, height: 320 });
   await picture("coins-480");
   await press(words("kiosk.coins.return"));
-  await page.getByText("Crédit 5,00 €").waitFor();
+  await waitForAmount(page.getByText("Crédit 5,00 €"));
   await drop(5_000);
   await drop(1_000);
-  await until("the credit", async () => ((await fetchUser(box)).balance === 56_000 ? true : undefined));
+  await untilEqual("the credit", async () => (await fetchUser(box)).balance, 56_000);
 
   const console = await openConsole(t, box, {}, "/admin/cash-desk");
   await console.page.getByText(/Monnayeur, hall/).waitFor();
@@ -55,7 +58,7 @@ test("inserted coins are shown and returned at the touch screen, and counted in 
   await console.page.getByRole("alert").waitFor();
   await console.picture("coin-count");
   await console.page.getByRole("button", { name: words("till.count.sure") }).click();
-  await console.page.getByText(/contient 0,00/).waitFor();
+  await waitForAmount(console.page.getByText(/contient 0,00/));
   await console.page.setViewportSize({ width: 390, height: 844 });
   await console.picture("coin-acceptors-phone", true);
   const { tills } = await box.client.call("GET /api/v1/tills", {});

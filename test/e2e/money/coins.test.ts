@@ -1,5 +1,6 @@
 // Tests a coin terminal with simulated ccTalk devices on a serial line: crediting coins, giving change, and
 // counting the cash when the devices are emptied.
+
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { type TestContext, test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { newMachine, plugInMachine } from "#test/fakes/devices/cash-machine.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   configWithCoins,
@@ -71,15 +73,11 @@ test("coins inserted by a signed-in user raise their credit, and the change leve
 
   // Press the change lever: the 12.00 inserted comes back as 24 coins of 50 cents.
   machine.pressLever();
-  await until("24 coins", async () => (machine.hopper.given === 24 ? true : undefined));
-  await until("the credit of before", async () =>
-    (await fetchUser(box)).balance === money(50_000) ? true : undefined,
-  );
+  await untilEqual("24 coins", () => machine.hopper.given, 24);
+  await untilEqual("the credit of before", async () => (await fetchUser(box)).balance, money(50_000));
 
   await drop(machine, 20);
-  await until("the last coin", async () =>
-    (await fetchUser(box)).balance === money(52_000) ? true : undefined,
-  );
+  await untilEqual("the last coin", async () => (await fetchUser(box)).balance, money(52_000));
   machine.pressLever();
   await systemClock.sleep(1_000);
   assert.equal(
@@ -98,11 +96,7 @@ test("coins inserted by a signed-in user raise their credit, and the change leve
     return undefined;
   });
 
-  await until(
-    `${held} in the till`,
-    async () => (await tillNow(box))?.held.cash === held || undefined,
-    15_000,
-  );
+  await untilEqual(`${held} in the till`, async () => (await tillNow(box))?.held.cash, held, 15_000);
   const body = { cash: money(held - 500), left: money(0) };
   await box.client.call("POST /api/v1/tills/{till}/count", {
     params: { till },

@@ -1,8 +1,10 @@
 // Tests debts in a real browser, from the user's page to the write-off.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
@@ -25,7 +27,7 @@ test("an administrator sees a user's debt, finds it listed after they leave, and
   const grant = { amount: 50_000, until: "2099-08-31", reason: "Rentrée" };
   await box.client.call("POST /api/v1/users/{login}/grants", { params, body: grant, once: "the-new-term" });
   const portal = await openPortalAsAmelie(t, box, { size: "phone" });
-  await portal.page.getByText(/Reste dû\s:\s1,50\s€/).waitFor();
+  await waitForAmount(portal.page.getByText(/Reste dû\s:\s1,50\s€/));
 
   const {
     page,

@@ -1,12 +1,14 @@
 // Tests a department's quota at three real boxes. Every box shows each print. Users who print at the same
 // time never exceed the quota, even while a box is cut off. Once that box is reconnected, they can use the
 // whole quota.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { systemClock } from "#runtime/clock.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob } from "../support/box-process.ts";
@@ -89,9 +91,10 @@ async function send(site: Site): Promise<void> {
   );
   for (const i of boxes) {
     const count = (documents * people.length) / boxes.length;
-    await until(
-      async () => (await waitingAt(site, i)).filter(({ price }) => price !== undefined).length === count,
+    await untilEqualInCluster(
       `box ${i} has priced all`,
+      async () => (await waitingAt(site, i)).filter(({ price }) => price !== undefined).length,
+      count,
     );
   }
 }
@@ -121,10 +124,10 @@ test(`${people.length} users at three boxes never exceed their department's quot
 
   const [first] = await waitingAt(site, 0);
   await site.sendWithRetries(0, "POST", `jobs/${first?.id}/release`, { printer: "hall" }, "the-first-page");
-  await until(async () => site.printer.paper.length === 1, "the page comes out");
+  await untilEqualInCluster("the page comes out", () => site.printer.paper.length, 1);
   const printedAt = systemClock.monotonic();
   for (const i of [1, 2]) {
-    await until(async () => (await budget(site, i)).used === 1, `box ${i} counts the page`);
+    await untilEqualInCluster(`box ${i} counts the page`, async () => (await budget(site, i)).used, 1);
     t.diagnostic(
       `box ${i + 1} counted the page ${Math.round(systemClock.monotonic() - printedAt)} ms after it came out at box 1`,
     );
@@ -138,7 +141,7 @@ test(`${people.length} users at three boxes never exceed their department's quot
     await site.links.cut(2, other);
     await site.links.cut(other, 2);
   }
-  await until(async () => (await site.view(2))?.linked === false, "the third box is cut off");
+  await untilEqualInCluster("the third box is cut off", async () => (await site.view(2))?.linked, false);
   await until(
     async () => (await budget(site, 0)).aside.some(({ box, cutOff }) => box === "box3" && cutOff),
     "the box that is cut off is named",
@@ -167,12 +170,8 @@ test(`${people.length} users at three boxes never exceed their department's quot
   await printAll(site, "once more");
   await until(isQuiet, "nothing more comes out");
   assert.equal(site.printer.paper.length, pages);
-  for (const i of [0, 1, 2])
-    assert.deepEqual(
-      await until(async () => {
-        const { used, left } = await budget(site, i);
-        return used === pages && [used, left];
-      }, "all is counted"),
-      [pages, 0],
-    );
+  for (const i of [0, 1, 2]) {
+    await untilEqualInCluster("all is counted", async () => (await budget(site, i)).used, pages);
+    assert.equal((await budget(site, i)).left, 0);
+  }
 });

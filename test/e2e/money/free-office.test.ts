@@ -1,5 +1,6 @@
 // Sets up an American office that charges nothing, as a new user would, and reads every page that its people see.
 // Also tests a place that stops charging while somebody holds credit.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -7,14 +8,9 @@ import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { britishSpelling } from "#test/daemon/words/british-spelling.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import {
-  type BoxProcess,
-  newDirectory,
-  removeDirectory,
-  startBoxProcess,
-  until,
-} from "../support/box-process.ts";
+import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
 import {
   browserTestMs,
@@ -194,10 +190,16 @@ async function useTerminal(window: Window, { client }: BoxProcess, login: string
   await page.goto((await client.call("POST /api/v1/terminals/{terminal}/screens", { params })).address);
   const faults: string[] = [];
   const read = async (state: string): Promise<void> => {
-    const screen = await until(state, async () => {
-      const now = await client.call("GET /api/v1/terminals/{terminal}/screen", { params });
-      return now.state === state && !/…/.test(now.lines.join()) ? now : undefined;
-    });
+    const readScreen = () => client.call("GET /api/v1/terminals/{terminal}/screen", { params });
+    let screen = await readScreen();
+    await untilEqual(
+      "the terminal's state",
+      async () => {
+        screen = await readScreen();
+        return /…/.test(screen.lines.join()) ? undefined : screen.state;
+      },
+      state,
+    );
     await page.locator("[data-settling=false]").waitFor();
     await window.picture(`office-terminal-${state}`);
     const texts = [await page.locator("body").ariaSnapshot(), ...screen.lines, ...screen.twoLines];

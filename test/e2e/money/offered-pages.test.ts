@@ -1,11 +1,13 @@
 // Tests offered pages on a real box: set on the command line and in the console, and read by a pupil in the
 // portal and at the terminal.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildDemoPdf } from "#demo/documents.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, type TestBox } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -79,7 +81,7 @@ test("free pages set in the console replace the price in the portal and at the t
 
   const { page, picture, assertAccessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByText(/^Tout choisir/).click();
-  await page.getByText(/5 pages offertes · 0,10\s€ à payer/).waitFor();
+  await waitForAmount(page.getByText(/5 pages offertes · 0,10\s€ à payer/));
   await picture("portal-offered-together");
   await page.reload();
   const first = page.getByRole("article", { name: "Exposé" });
@@ -87,7 +89,7 @@ test("free pages set in the console replace the price in the portal and at the t
   await picture("portal-offered");
   await first.getByRole("button", { name: /^Imprimer.*Offert$/ }).click();
   const second = page.getByRole("article", { name: "Dossier" });
-  await second.getByText(/2 pages offertes · 0,10\s€ à payer/).waitFor();
+  await waitForAmount(second.getByText(/2 pages offertes · 0,10\s€ à payer/));
   await picture("portal-partly-offered");
   await assertAccessible();
   await second.getByRole("button", { name: /^Imprimer.*0,10/ }).click();
@@ -97,7 +99,7 @@ test("free pages set in the console replace the price in the portal and at the t
     [1_000, 2],
   ]);
   await tab(page, "portal.history").click();
-  await page.getByText(/3 pages offertes, d.une valeur de 0,15/).waitFor();
+  await waitForAmount(page.getByText(/3 pages offertes, d.une valeur de 0,15/));
   await page.getByText(/2 pages offertes\s:\s.0,10/).waitFor();
   await picture("portal-offered-history");
 });

@@ -1,4 +1,5 @@
 // Tests setting up payment devices in the console and on the command line, from the ports that the box finds.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -8,6 +9,7 @@ import { VendingMachine } from "#test/fakes/devices/mdb-adapter.ts";
 import { listUsbAdapters } from "#test/fakes/devices/usb-adapters.ts";
 import { needs } from "#test/setup/tools.ts";
 import { newDirectory, removeDirectory, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, openConsolePage } from "../support/browser/console.ts";
 import { startHallInOwnProcess } from "../support/hall.ts";
@@ -58,10 +60,10 @@ test("a coin acceptor is added, tried, changed and removed in the console", {
   await press("Ajouter un monnayeur");
   await picture("payment-add");
   await press("Ajouter l'appareil");
-  await panel.getByText(/Rend la monnaie en pièces de 0,50/).waitFor();
+  await waitForAmount(panel.getByText(/Rend la monnaie en pièces de 0,50/));
   await press("Essayer avec une pièce");
   await until("the slot", () => machine.insert(100) || undefined);
-  await panel.getByText(/Inséré\s: 1,00\s€\. Rendu\s: 1,00/).waitFor();
+  await waitForAmount(panel.getByText(/Inséré\s: 1,00\s€\. Rendu\s: 1,00/));
   assert.equal((await till())?.held.cash, 0);
   await picture("payment-trial");
   await page.setViewportSize(sizes.phone);
@@ -70,7 +72,7 @@ test("a coin acceptor is added, tried, changed and removed in the console", {
   await picture("payment-change");
   await assertAccessible();
   await press("Enregistrer l'appareil");
-  await panel.getByText(/Accepte\s: 0,10/).waitFor();
+  await waitForAmount(panel.getByText(/Accepte\s: 0,10/));
   await press("Retirer l'appareil");
   await panel.getByRole("button", { name: "Ajouter un monnayeur" }).waitFor();
 

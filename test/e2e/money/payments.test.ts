@@ -1,6 +1,7 @@
 // Tests online payments with real boxes, a real browser and a simulated provider. Covers the whole path from
 // the pay button on a phone to the printed page, and a payment in a cluster of three that loses a box
 // meanwhile.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { deliverNotification } from "#demo/payments/provider-server.ts";
@@ -12,10 +13,12 @@ import {
 } from "#demo/payments/stripe-server.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { systemClock } from "#runtime/clock.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, say } from "#words/index.ts";
 import { printJob, type TestBox, until, waitForPricedJob } from "../support/box-process.ts";
 import { formCluster, startBoxes } from "../support/boxes.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { addAdministrator, openConsole, openConsolePage } from "../support/browser/console.ts";
 import { openPortalAsAmelie, tab } from "../support/browser/portal-person.ts";
@@ -53,13 +56,13 @@ test("a card payment on a phone is spendable at once, even if the provider canno
   const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const { balance: before } = await fetchUser(box);
   await tab(page, "portal.account").click();
-  await page.getByRole("button", { name: addButtonLabel("10,00 €") }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: addButtonLabel("10,00 €") }));
   await picture("pay-amounts");
   await accessible();
   await page.getByRole("button", { name: addButtonLabel("10,00 €") }).click();
   await page.getByRole("button", { name: "Pay" }).click();
   const paidAt = systemClock.monotonic();
-  await page.getByText(/10,00\s€ ajoutés/).waitFor();
+  await waitForAmount(page.getByText(/10,00\s€ ajoutés/));
   t.diagnostic(`paid and on the page after ${Math.round(systemClock.monotonic() - paidAt)} ms`);
   assert.equal((await fetchUser(box)).balance, before + 100_000);
   await picture("pay-back");
@@ -134,7 +137,7 @@ test("the console sets up a payment provider, lists its payments and pays out fo
   await page.goto(new URL("/my/account", box.ready.http).href);
   await page.getByRole("button", { name: addButtonLabel("20,00 €") }).click();
   await page.getByRole("button", { name: "Pay" }).click();
-  await page.getByText(/20,00\s€ ajoutés/).waitFor();
+  await waitForAmount(page.getByText(/20,00\s€ ajoutés/));
   await picture("pay-back-desk");
   await page.goto(new URL("/admin/payments", box.ready.http).href);
   await page.getByText(say("fr", "pay.state.paid"), { exact: true }).waitFor();
@@ -165,8 +168,9 @@ test("a cluster credits a payment once despite duplicate and forged notification
   const ask = await signInAtBox(boxes.all[1] ?? assert.fail("a second box"));
   const begun = await until("the contract at the second box", async () => {
     const answer = await ask("POST", "/api/v1/me/payments", { contract: "cards", amount: 100_000 });
-    return answer.status === 200 ? answer : undefined;
+    return answer.status < 400 ? answer : undefined;
   });
+  assert.equal(begun.status, 200);
   assert.ok(begun.json.page);
   const payment = stripe.payments[0] ?? assert.fail("nobody pays");
   payment.end = "paid";
@@ -181,11 +185,9 @@ test("a cluster credits a payment once despite duplicate and forged notification
     [200, 200],
   );
   for (const i of [0, 1]) assert.equal(await deliverNotification(at(i), event), 200);
-  await until("the credit everywhere", async () => ((await balance(2)) === 100_000 ? true : undefined));
+  await untilEqual("the credit everywhere", () => balance(2), 100_000);
   await boxes.cutPower(0);
-  await until("an answer after the death of one", async () =>
-    (await deliverNotification(at(1), event)) === 200 ? true : undefined,
-  );
+  await untilEqual("an answer after the death of one", () => deliverNotification(at(1), event), 200);
   await until("two boxes that decide again", async () => {
     await boxes.at(1).client.call("POST /api/v1/users/{login}/top-ups", {
       params: { login: "odile" },
@@ -219,9 +221,10 @@ test("from the home page, an administrator credits an online payment that the bo
     end: "paid",
   });
   assert.equal(await deliverNotification(`${box.ready.http}/payments/cards/notification`, event), 200);
-  await until(
+  await untilEqual(
     "the finding",
-    async () => (await box.client.call("GET /api/v1/payment-findings", {})).total === 1,
+    async () => (await box.client.call("GET /api/v1/payment-findings", {})).total,
+    1,
   );
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await page.getByRole("link", { name: say("fr", "admin.fix.payments") }).click();

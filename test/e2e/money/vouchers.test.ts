@@ -1,11 +1,13 @@
 // Tests that a voucher redeemed at two boxes of a real cluster at once credits only one user, once.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProblemAnswer } from "#cli/client.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson } from "../support/box-process.ts";
-import { formCluster, startBoxes, until } from "../support/boxes.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
 import { fetchUser } from "../support/hall.ts";
 
 test("ten vouchers, each redeemed at two boxes at once, are each credited once", {
@@ -21,9 +23,10 @@ test("ten vouchers, each redeemed at two boxes at once, are each credited once",
   const { codes } = await boxes
     .at(0)
     .client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount, count: 10 } });
-  await until(
-    async () => (await boxes.at(last).client.call("GET /api/v1/vouchers", {})).batches[0]?.count === 10,
+  await untilEqualInCluster(
     "the cards at the last box",
+    async () => (await boxes.at(last).client.call("GET /api/v1/vouchers", {})).batches[0]?.count,
+    10,
   );
   const redeem = (i: number, login: string, code: string): Promise<boolean> =>
     boxes
@@ -52,6 +55,6 @@ test("ten vouchers, each redeemed at two boxes at once, are each credited once",
     (await fetchUser(boxes.at(i), "hugo")).balance -
     2 * 50_000;
   for (const i of boxes.all.keys())
-    await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
+    await untilEqualInCluster(`the credit at box ${i + 1}`, () => paid(i), 10 * amount);
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });

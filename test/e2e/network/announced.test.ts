@@ -1,9 +1,11 @@
 // Tests the box's DNS-SD announcements on a private network. Another computer runs Avahi, as a Linux desktop
 // does, and must list the box by name until the box stops.
+
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { test } from "node:test";
 import { startNeighbour } from "#test/fakes/neighbour.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   type BoxProcess,
@@ -94,10 +96,14 @@ test("if two boxes want the same mDNS name, the first keeps it and the second pi
   await leadsTo(local, address);
   const second = await start({ under: beside, data: copy });
   const other = local.replace(".local", "-2.local");
-  await until("a name of its own", async () => {
-    const reported = await second.client.call("GET /api/v1/certificate", {});
-    return reported.local === other ? true : undefined;
-  });
+  await untilEqual(
+    "a name of its own",
+    async () => {
+      const reported = await second.client.call("GET /api/v1/certificate", {});
+      return reported.local;
+    },
+    other,
+  );
   // Check the second box's log instead of asking Avahi. Avahi runs on the same machine as that box, and so
   // does not receive its announcements.
   await until("its announcement", async () => (second.log().includes(other) ? true : undefined));

@@ -1,5 +1,6 @@
 // Tests the certificate page of a real box while it keeps serving: importing a certificate, ordering one from
 // a real ACME server, and reverting.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
@@ -8,8 +9,9 @@ import { promisify } from "node:util";
 import type { Page } from "playwright-core";
 import { createSchoolCa } from "#test/daemon/features/network/certificates/openssl.ts";
 import { startPebble } from "#test/fakes/pebble.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { removeDirectory, startBoxProcess, until } from "../support/box-process.ts";
+import { removeDirectory, startBoxProcess } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 
@@ -151,11 +153,9 @@ test("the console explains a failed certificate order and then completes it, on 
   await page.getByText("Next renewal").waitFor();
   await picture("certificate-ordered");
   await accessible();
-  const view = await until("the order", async () => {
-    const now = await it.client.call("GET /api/v1/certificate", {});
-    return now.source === "acme" ? now : undefined;
-  });
-  assert.deepEqual(view.inForce?.names, [host]);
+  const readCertificate = () => it.client.call("GET /api/v1/certificate", {});
+  await untilEqual("the order", async () => (await readCertificate()).source, "acme");
+  assert.deepEqual((await readCertificate()).inForce?.names, [host]);
   await assert.rejects(curl(join(it.data, "secrets/tls/authority.pem")), /60/);
   assert.doesNotMatch(it.log(), new RegExp(pebble.hmac));
 });

@@ -1,5 +1,6 @@
 // Tests that a school on Microsoft 365 or Google sets up mail on the page or the command line, and that mail then
 // goes and comes by OAuth. A real Dovecot plays their mail servers, with TLS.
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,9 +9,9 @@ import { startClouds } from "#test/fakes/clouds/clouds.ts";
 import { printAddress, startMailHost } from "#test/fakes/clouds/mail-host.ts";
 import { attachedPart, mailWith } from "#test/fixtures/mails.ts";
 import { blankLast } from "#test/fixtures/pdf-bytes.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { until } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { fetchHeldJobs, startHallInOwnProcess } from "../support/hall.ts";
@@ -47,8 +48,7 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
     (await client.call("GET /api/v1/findings", {})).findings.flatMap(({ code }) =>
       /^mail/.test(code) ? code : [],
     );
-  const waitUntilRead = () =>
-    until("the mail to be read", async () => (await dovecot.unread()) === 0 || undefined);
+  const waitUntilRead = () => untilEqual("the mail to be read", () => dovecot.unread(), 0);
   await setSettings({ "network.proxy": clouds.proxy, "network.authority": clouds.tls.cert });
   await useDovecot("microsoft");
   await client.call("PATCH /api/v1/users/{login}", {
@@ -110,10 +110,14 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
     ["Essay.pdf"],
   );
   await waitUntilRead();
-  await until("an empty queue", async () => {
-    const { mails } = await client.call("GET /api/v1/mail", {});
-    return mails.length === 0 || undefined;
-  });
+  await untilEqual(
+    "an empty queue",
+    async () => {
+      const { mails } = await client.call("GET /api/v1/mail", {});
+      return mails.length;
+    },
+    0,
+  );
 
   application.secretExpired = true;
   clouds.microsoft.identity.expireTokens();

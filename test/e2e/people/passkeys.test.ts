@@ -1,9 +1,11 @@
 // Tests passkeys in a real browser, with Chromium's virtual authenticator.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { hallConfig } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, params, submitSignIn } from "../support/browser/console.ts";
 import { takesPictures } from "../support/browser/shared-browser.ts";
@@ -59,7 +61,7 @@ test("an administrator adds a passkey, signs in with it and confirms a large top
   await pictures("passkey-proof");
   assert.equal(await balance(), before);
   await button("sign-in.passkey").click();
-  await page.getByText("80,00 € encaissés pour Amélie.").waitFor();
+  await waitForAmount(page.getByText("80,00 € encaissés pour Amélie."));
   assert.equal(await balance(), before + 800_000);
 
   await page.getByRole("button", { name: "Mon compte : Odile Marchand" }).click();

@@ -1,10 +1,13 @@
 // Tests several jobs in the portal: selecting, pricing and printing them together, page ranges, and a refusal
 // that shows the missing amount.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { printJob, until } from "../support/box-process.ts";
+import { printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openPortalAsAmelie, sharePortal, tab } from "../support/browser/portal-person.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -34,7 +37,7 @@ test("the portal prints page ranges and several jobs at once, and shows the cred
     noticeBox && card && noticeBox.x + noticeBox.width <= card.x + card.width,
     "all of it can be read on a phone",
   );
-  await dear.getByText("20 pages en couleur A4 à 0,20 € : 4,00 €").waitFor();
+  await waitForAmount(dear.getByText("20 pages en couleur A4 à 0,20 € : 4,00 €"));
   let again = 0;
   page.on("request", (request) => void (again += Number(request.url() === explained.url())));
   await picture("portal-missing");
@@ -126,7 +129,7 @@ test("when credit runs out during a bulk print, the portal names the first refus
   await page.evaluate("window.sendReleases()");
   const bar = page.getByRole("region", { name: "2 documents choisis" });
   assert.match((await bar.getByText(/^«/).textContent()) ?? "", /^«\sDeux\s»/);
-  await bar.getByText(/il manque 0,50/).waitFor();
+  await waitForAmount(bar.getByText(/il manque 0,50/));
   await waitForEndedJobs(box);
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 1_000]);
 });
@@ -211,7 +214,7 @@ test("after scanning a printer's QR code, a user changes a job's options and pri
   const onlyMe = first.getByLabel("Moi seul peux l'imprimer");
   for (const isOn of [true, false]) {
     await onlyMe.click();
-    await until("the saved switch", async () => (await onlyMe.isChecked()) === isOn || undefined);
+    await untilEqual("the saved switch", () => onlyMe.isChecked(), isOn);
   }
   await first.getByLabel("Exemplaires").fill("2");
   for (const title of titles) await page.getByLabel(`Choisir ${title}`, { exact: true }).check();

@@ -1,10 +1,12 @@
 // Tests a session that expires while a portal page is open. The page says that the session has expired. It
 // hides the text that the user had typed, and shows it again if the same user signs in.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { printJob, until } from "../support/box-process.ts";
+import { printJob } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { expandSections, openPortalAsAmelie, password, tab } from "../support/browser/portal-person.ts";
 import { fetchHeldJobs, startHall, waitForPricedJobs } from "../support/hall.ts";
@@ -48,5 +50,5 @@ test("the portal keeps typed text across an expired session, and completes a pen
   await tab(page, "portal.account").click();
   await page.getByRole("button", { name: "Déconnexion" }).click();
   await page.getByRole("button", { name: "Se connecter" }).waitFor();
-  await until("the deletion", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
+  await untilEqual("the deletion", async () => (await fetchHeldJobs(box)).length, 0);
 });

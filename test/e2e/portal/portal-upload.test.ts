@@ -1,12 +1,15 @@
 // Tests uploads in the portal: several documents with an immediate price, and a clear message for each kind
 // of bad file.
+
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { hasFirstPages } from "#test/e2e/support/browser/in-page.mjs";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
-import { hallConfig, printJob, until } from "../support/box-process.ts";
+import { hallConfig, printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { chooseFiles, openPortalAsAmelie, sharePortal } from "../support/browser/portal-person.ts";
 import { startHall, waitForPricedJobs } from "../support/hall.ts";
@@ -47,14 +50,16 @@ test("several uploaded files, including a PNG, are each priced and printed from 
   await page.getByRole("article", { name: "Notes" }).waitFor();
   await chooser.setFiles([pdf("Exposé.pdf"), { name: "photo.png", mimeType: "image/png", buffer: png }]);
   await waitForPricedJobs(box, 3);
-  await page
-    .getByRole("article", { name: "Exposé.pdf" })
-    .getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ })
-    .waitFor();
-  await page
-    .getByRole("article", { name: "photo.png" })
-    .getByRole("button", { name: /Imprimer 1 page à hall · 0,05/ })
-    .waitFor();
+  await waitForAmount(
+    page
+      .getByRole("article", { name: "Exposé.pdf" })
+      .getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }),
+  );
+  await waitForAmount(
+    page
+      .getByRole("article", { name: "photo.png" })
+      .getByRole("button", { name: /Imprimer 1 page à hall · 0,05/ }),
+  );
   await page.waitForFunction(hasFirstPages, 3);
   await picture("portal-sent");
   await accessible();
@@ -116,7 +121,7 @@ test("an interrupted upload is reported and can be retried without choosing the 
   t.after(() => page.unrouteAll({ behavior: "ignoreErrors" }));
   await chooseFiles(page, pdf("Thèse.pdf"));
   for (const cut of [1, 2]) {
-    await until("the upload to be cut", async () => uploads === cut || undefined);
+    await untilEqual("the upload to be cut", () => uploads, cut);
     await page.getByText("a été interrompu").waitFor();
     await picture("portal-cut");
     await page.getByRole("button", { name: "Envoyer de nouveau" }).click();

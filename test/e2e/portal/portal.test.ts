@@ -1,13 +1,16 @@
 // Tests the portal in a real browser against a real box: signing in, held jobs, printing, uploading, and the
 // account page.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { hasWorker } from "#test/e2e/support/browser/in-page.mjs";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
-import { printJob, until, waitForPricedJob } from "../support/box-process.ts";
+import { printJob, waitForPricedJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -43,18 +46,18 @@ test("on a phone a user sees a priced job, changes its copies, prints it and fin
   await page.setViewportSize(sizes.phone);
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport de stage");
   await waitForPricedJob(box);
-  await page.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }));
   await picture("portal-waiting");
   await accessible();
   await page.getByRole("button", { name: "Options d'impression" }).click();
   await page.getByLabel("Exemplaires").fill("2");
-  await page.getByRole("button", { name: /Imprimer 6 pages à hall · 0,60/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Imprimer 6 pages à hall · 0,60/ }));
   await picture("portal-change");
   await page.getByRole("button", { name: /Imprimer 6 pages/ }).click();
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   await waitForEndedJobs(box);
   assert.equal(printer.paper.length, 6);
-  await page.getByText("4,40 €").waitFor();
+  await waitForAmount(page.getByText("4,40 €"));
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Sent meanwhile");
   await page.getByText("Sent meanwhile").waitFor({ timeout: 5_000 });
   await page.getByRole("button", { name: "Autres actions" }).click();
@@ -66,12 +69,12 @@ test("on a phone a user sees a priced job, changes its copies, prints it and fin
   await page.getByText("est supprimé").waitFor();
   await picture("portal-deleted");
   await page.reload();
-  await until("the deletion", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
+  await untilEqual("the deletion", async () => (await fetchHeldJobs(box)).length, 0);
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   await picture("portal-empty");
   await tab(page, "portal.history").click();
   await page.getByText("Rapport de stage").waitFor();
-  await page.getByText("4 pages en noir et blanc A4 à 0,05 € : 0,20 €").waitFor();
+  await waitForAmount(page.getByText("4 pages en noir et blanc A4 à 0,05 € : 0,20 €"));
   await picture("portal-history");
   await accessible();
   const [prints] = await Promise.all([
@@ -98,7 +101,7 @@ test("on a phone a user sees a priced job, changes its copies, prints it and fin
   assert.equal(lines.length, 3, "a head, a charge, a top-up");
   await tab(page, "portal.account").click();
   await page.getByRole("row", { name: /Impression 100 %/ }).waitFor();
-  await page.getByText("6 feuilles, soit 0,00 arbre").waitFor();
+  await waitForAmount(page.getByText("6 feuilles, soit 0,00 arbre"));
   await picture("portal-use");
   await accessible();
 });

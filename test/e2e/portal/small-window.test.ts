@@ -1,4 +1,5 @@
 // Tests the portal's small window in Chromium, while a real CUPS prints to a desk printer's direct queue.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -8,10 +9,11 @@ import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { integerValue, sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { startCupsd } from "#test/fakes/cupsd.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { screenshotFolder } from "#test/setup/pictures.ts";
 import { needs } from "#test/setup/tools.ts";
-import { furnishBox, printJob, type TestBox, until } from "../support/box-process.ts";
+import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { formCluster, startBoxes } from "../support/boxes.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
@@ -206,7 +208,7 @@ test("a window at another box is asked too, and a box that is cut off asks its o
   await print("Annales");
   await page.getByRole("button", { name: /^Garder Bureau 204/ }).waitFor();
   await boxes.cutPower(0);
-  await until("the job that nobody answered", async () => desk.jobs.length === 1 || undefined);
+  await untilEqual("the job that nobody answered", () => desk.jobs.length, 1);
   await page.getByText("Imprimé à Bureau 204", { exact: true }).waitFor();
   await print("Corrigé");
   await page.getByRole("button", { name: /^Changer d'imprimante/ }).click();

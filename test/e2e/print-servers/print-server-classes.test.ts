@@ -1,5 +1,6 @@
 // Tests moving a printer class (a group of queues) from a real CUPS server to the box, where it becomes a
 // printer pool of the same name. Undoing the move gives the CUPS class its member queues back.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -15,6 +16,7 @@ import {
   withoutPrints,
   withoutTimes,
 } from "#test/fakes/printers/cups-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { type TestBox, until } from "../support/box-process.ts";
 import { type Hall, startHall, startHallInOwnProcess, waitForEndedJobs } from "../support/hall.ts";
@@ -107,7 +109,7 @@ test("a CUPS printer class redirected through the box skips a printer without pa
   // A jam at one printer must not keep the class from using the other.
   west.jam(1);
   await lp("floor", "Jammed");
-  await until("the jam", async () => west.paper.length === 4 || undefined);
+  await untilEqual("the jam", () => west.paper.length, 4);
   east.say([], 0);
   await lp("floor", "Beside the jam");
   assert.equal((await waitForEndedJobs(box, 2)).at(-1)?.printer, "east");
@@ -141,9 +143,6 @@ test("an interrupted redirection of a CUPS printer class through the box can be 
   );
   const returned = await quoin("undo", "--all");
   assert.equal(returned.code, 0, returned.stdout);
-  await until(
-    "the job at a printer",
-    async () => place.printer.documents.length + west.documents.length === 1 || undefined,
-  );
+  await untilEqual("the job at a printer", () => place.printer.documents.length + west.documents.length, 1);
   assert.equal(await saved(), before);
 });

@@ -1,5 +1,6 @@
 // Tests undoing the redirection of a CUPS server's queues while the box is off. The queues print straight to
 // their printers again, including the jobs that were waiting for the box.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -8,6 +9,7 @@ import { promisify } from "node:util";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "#test/fakes/printers/cups-server.ts";
 import { boxProgram } from "#test/runner/box-program.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { until } from "../support/box-process.ts";
 import { startHallInOwnProcess } from "../support/hall.ts";
@@ -49,5 +51,5 @@ test("CUPS queues redirected through the box can be restored while the box is of
       { name: queue, device: `${printer.uri}/${queue}`, emptied: false },
     ]);
   }
-  await until("both jobs at the printer", async () => printer.documents.length === 2 || undefined);
+  await untilEqual("both jobs at the printer", () => printer.documents.length, 2);
 });

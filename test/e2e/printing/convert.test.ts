@@ -1,4 +1,5 @@
 // Tests printing a PDF on printers that do not accept PDF: it is converted, and charged as printed.
+
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { grainyPdf } from "#test/fixtures/pdf-documents.ts";
 import { type RasterPageToWrite, urfFile } from "#test/fixtures/raster-bytes.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, until } from "../support/box-process.ts";
 import {
@@ -169,9 +171,7 @@ test("a box killed during conversion leaves no file, charges nobody and prints t
     (await readdir(box.data)).filter((name) => name.startsWith("made-")),
     [],
   );
-  await until("what was set aside to be free", async () =>
-    (await fetchUser(next)).reserved === 0 ? true : undefined,
-  );
+  await untilEqual("what was set aside to be free", async () => (await fetchUser(next)).reserved, 0);
   assert.deepEqual(
     [(await fetchUser(next)).balance, (await fetchHeldJobs(next)).length, printer.documents.length],
     [50_000, 1, 0],

@@ -1,12 +1,14 @@
 // Tests that a document that needs a converter prints from the PDF that was priced, wherever and whenever.
+
 import assert from "node:assert/strict";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, hallConfig, printJob, type TestBox } from "../support/box-process.ts";
-import { formCluster, startBoxes, until } from "../support/boxes.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
 import {
   fetchHeldJobs,
   fetchUser,
@@ -77,11 +79,19 @@ test("another box prints the PDF that was priced, from its box and from a second
   assert.equal((await listPdfs(far)).length, 1);
   await release(near);
   await waitForEndedJobs(near);
-  await until(async () => (await listPdfs(far)).length === 0, "the PDF is deleted with its document");
+  await untilEqualInCluster(
+    "the PDF is deleted with its document",
+    async () => (await listPdfs(far)).length,
+    0,
+  );
 
   await far.quoin("settings", "set", "spool.secondCopyOn=[box1]");
   await send(far);
-  await until(async () => (await fetchHeldJobs(near))[0]?.copyOn === "box1", "the other box has a copy");
+  await untilEqualInCluster(
+    "the other box has a copy",
+    async () => (await fetchHeldJobs(near))[0]?.copyOn,
+    "box1",
+  );
   const [{ id } = assert.fail()] = await fetchHeldJobs(near);
   const copy = await stat(join(near.data, "spool", `${id}.job`));
   assert.ok(copy.size > (printer.documents[0]?.length ?? assert.fail()), "the copy is the PDF");

@@ -1,5 +1,6 @@
 // Tests a personal desk printer. Prints from the computer that it is attached to are counted. A long document
 // is redirected to the shared copier if the document's owner agrees.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -11,6 +12,7 @@ import { money } from "#domain/money/money.ts";
 import { buildLinuxCountingScript } from "#features/print-servers/linux-script.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "#test/fakes/printers/cups-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { until } from "../support/box-process.ts";
 import {
@@ -128,9 +130,7 @@ test("a script on a workstation reports the pages printed on its local printer t
     [taken?.impressions, taken?.impressionsColor, taken?.report?.saved?.cheaper?.amount],
     [2, 0, money(2000)],
   );
-  await until("the computer to know", async () =>
-    (await listQueuedJobs(computer.at("socket"))) === "" ? true : undefined,
-  );
+  await untilEqual("the computer to know", () => listQueuedJobs(computer.at("socket")), "");
   assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [2, printedHere]);
 
   // If its owner does not answer the offer of the shared copier, the document prints at the desk printer and

@@ -1,5 +1,6 @@
 // Tests that a box passes on jobs that a printer vendor's driver generated on a real CUPS server. Also tests
 // printing labels from a raw queue.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -9,10 +10,11 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "#test/fakes/printers/cups-server.ts";
 import { startPjlPrinter } from "#test/fakes/printers/pjl-printer.ts";
 import { startSocketSink } from "#test/fakes/printers/socket-sink.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { unpackMakerDrivers } from "#test/setup/maker-drivers.ts";
 import { needs } from "#test/setup/tools.ts";
-import { hallConfig, until } from "../support/box-process.ts";
+import { hallConfig } from "../support/box-process.ts";
 import {
   fetchUser,
   releaseWithCard,
@@ -128,7 +130,7 @@ test("a Ricoh driver's job keeps its stapling and user code, and raw label jobs 
   const label = "^XA\n^FO40,40^FDParcel 17^FS\n^XZ\n\x1b%-12345X@PJL DEFAULT PAPER=A3\n\x00\xff";
   await writeFile(server.at("label.zpl"), label, "latin1");
   await run("lp", [...host, "-U", "amelie", "-d", "labels", "-n", "2", server.at("label.zpl")]);
-  await until("the labels", async () => labels.received.length === 2 || undefined);
+  await untilEqual("the labels", () => labels.received.length, 2);
   assert.deepEqual(labels.received, [label, label]);
   const recorded = (await waitForEndedJobs(box, 2)).find(({ queue }) => queue === "labels");
   assert.deepEqual([recorded?.impressions, recorded?.verified], [2, false]);

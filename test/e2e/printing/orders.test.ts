@@ -1,5 +1,6 @@
 // Tests a print room order with a real box and two browsers: the request, the quote, the print, and charging
 // the quoted price.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
@@ -7,6 +8,7 @@ import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, say } from "#words/index.ts";
 import { printJob, until, waitForPricedJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
@@ -51,11 +53,11 @@ test("a print-room order is placed on a phone, quoted, accepted, printed and cha
   await desk.page.getByRole("link", { name: "Livret" }).click();
   const order = desk.page.getByRole("dialog");
   // The proposed quote for two copies is 3.00: twice 0.30 plus twice 1.20.
-  await order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }).waitFor();
+  await waitForAmount(order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }));
   await desk.picture("order-quote");
   await desk.assertAccessible();
   await order.getByRole("button", { name: fill("fr", "orders.quote", { amount: "3,00 €" }) }).click();
-  await page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }));
   await picture("order-quoted");
   await accessible();
   // While a quota is too small for the order, the reason is shown and the button is off.
@@ -122,7 +124,7 @@ test("the owner of a jammed order sees it, cancels its rest, and finds its refun
   await until("the first page", async () => printer.paper[0]);
   await client.call("POST /api/v1/jobs/{job}/stop", { params });
 
-  await page.getByText(/1 face, 1,00\s€ débités/).waitFor();
+  await waitForAmount(page.getByText(/1 face, 1,00\s€ débités/));
   await page.getByRole("button", { name: say("fr", "orders.end-rest") }).click();
   await page.getByText(say("fr", "order.mine.stopped"), { exact: true }).waitFor({ state: "detached" });
   assert.equal((await fetchUser(box)).spendable, 40_000);
@@ -131,5 +133,5 @@ test("the owner of a jammed order sees it, cancels its rest, and finds its refun
   await waitForEndedJobs(box);
   await client.call("PUT /api/v1/jobs/{job}/refund", { params, body: { reason: "Froissé" } });
   await page.getByRole("link", { name: say("fr", "portal.history") }).click();
-  await page.getByText(/1,00\s€ remboursés depuis/).waitFor();
+  await waitForAmount(page.getByText(/1,00\s€ remboursés depuis/));
 });

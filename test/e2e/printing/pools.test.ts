@@ -1,4 +1,5 @@
 // Tests a direct queue with several printers: the box skips stopped printers, and sends no document twice.
+
 import assert from "node:assert/strict";
 import { describe, type TestContext, test } from "node:test";
 import { keyword } from "#ipp-protocol/build.ts";
@@ -6,6 +7,7 @@ import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { printJob, type TestBox, until } from "../support/box-process.ts";
 import { fetchHeldJobs, fetchUser, shareHall, waitForEndedJobs } from "../support/hall.ts";
 
@@ -80,7 +82,7 @@ describe("a printer pool", () => {
     const { box, first, second, print } = await startPool(t, "jam");
     first.jam(1);
     await print("jammed");
-    await until("the jam", async () => first.paper.length === 1 || undefined);
+    await untilEqual("the jam", () => first.paper.length, 1);
     await print("next");
     assert.equal(await printerOf(box, "next"), "jam-2");
     first.resume();

@@ -1,5 +1,6 @@
 // Tests trays, paper types and finishing end to end: chosen through ipptool, the portal and the terminal,
 // priced in the console, and read back from CUPS's sample printer.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readdir, readFile, writeFile } from "node:fs/promises";
@@ -19,6 +20,7 @@ import {
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, removeDirectory, type TestBox } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -221,8 +223,8 @@ test("paper and finishing prices and defaults set in the console apply to a job 
   await page.getByRole("option", { name: "Papier cartonné" }).click();
   await page.getByRole("combobox", { name: "Pliage" }).click();
   await page.getByRole("option", { name: "Plié en deux" }).click();
-  await page.getByText(/Papier cartonné, 3 feuilles à 0,10\s€/).waitFor();
-  await page.getByText(/Pliage, 1 exemplaire à 0,03\s€/).waitFor();
+  await waitForAmount(page.getByText(/Papier cartonné, 3 feuilles à 0,10\s€/));
+  await waitForAmount(page.getByText(/Pliage, 1 exemplaire à 0,03\s€/));
   await picture("options-portal-390", true);
   await accessible();
   await page.setViewportSize(sizes.desk);
@@ -233,7 +235,7 @@ test("paper and finishing prices and defaults set in the console apply to a job 
   assert.deepEqual([received["MEDIA_COL"], received["FINISHINGS"]], ["{media-type=cardstock}", "fold-half"]);
   await page.goto(new URL("/my/history", box.ready.http).href);
   await page.getByText("Menu").click();
-  await page.getByText(/Papier cartonné, 3 feuilles à 0,10\s€/).waitFor();
+  await waitForAmount(page.getByText(/Papier cartonné, 3 feuilles à 0,10\s€/));
 });
 
 test("choosing a tray and staples at the terminal updates the price", {
@@ -249,7 +251,7 @@ test("choosing a tray and staples at the terminal updates the price", {
   });
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await card();
-  await page.getByText("0,30 €").first().waitFor();
+  await waitForAmount(page.getByText("0,30 €").first());
   await showsAgain("1 document à imprimer", "options-list");
   await press(/Lettre/);
   await press("Options");
@@ -259,7 +261,7 @@ test("choosing a tray and staples at the terminal updates the price", {
   await press(/^Bac/);
   await showsAgain("Bac", "options-trays-480");
   await press("Bac 2");
-  await page.getByRole("button", { name: /Imprimer.*0,42 €/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Imprimer.*0,42 €/ }));
   await resize(sizes.kiosk);
   await showsAgain("Papier et finition", "options-overview-800");
   await press(/Agrafes/);

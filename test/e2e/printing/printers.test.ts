@@ -1,10 +1,12 @@
 // Tests printers that stall, vanish, miscount, send garbage, jam after their user has left, or forget jobs.
 // Checks the charge, the text shown to the user, and the review list.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operations } from "#ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import type { Quirks } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob, until } from "../support/box-process.ts";
 import {
@@ -104,7 +106,7 @@ test("a printer that vanishes mid-job and comes back: everything that came out i
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box);
-  await until("the last side", async () => printer.paper.length === 3 || undefined);
+  await untilEqual("the last side", () => printer.paper.length, 3);
   assert.equal((await fetchUser(box)).reserved, 3000);
   await printer.comeBack();
   assert.match(await waitForScreen(box, /pages printed/), /3 pages printed · €0.30/);
@@ -157,7 +159,7 @@ test("a printer power-cycled mid-transfer prints nothing, and the job is reporte
   await printer.comeBack();
   const result = await waitForScreen(box, /charged/);
   t.diagnostic(result);
-  await until("money to be free", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  await untilEqual("money to be free", async () => (await fetchUser(box)).reserved, 0);
   assert.deepEqual([(await fetchUser(box)).balance, printer.paper.length], [50_000, 0]);
 });
 
@@ -303,10 +305,14 @@ test("after a crash mid-print with a silent printer, the reserved credit is free
   assert.deepEqual([(await fetchUser(life)).balance, (await fetchUser(life)).reserved], [50_000, 0]);
   await printer.comeBack();
   await clock.forward(life, 60);
-  await until("the printer to be asked again", async () => {
-    const { printers } = await life.client.call("GET /api/v1/printers", {});
-    return printers[0]?.state === "idle" || undefined;
-  });
+  await untilEqual(
+    "the printer to be asked again",
+    async () => {
+      const { printers } = await life.client.call("GET /api/v1/printers", {});
+      return printers[0]?.state;
+    },
+    "idle",
+  );
   assert.equal((await waitForEndedJobs(life)).length, 1, "what was settled stays settled");
   assert.equal(printer.documents.length, 1);
 });

@@ -1,5 +1,6 @@
 // Tests the state that the box reports to a print server for a job that the box is holding. That state must
 // not keep the print server from sending its next job. Sends two jobs in a row through a real CUPS.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
@@ -10,6 +11,7 @@ import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { startCupsd } from "#test/fakes/cupsd.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needsCupsd } from "#test/setup/cupsd.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, until } from "../support/box-process.ts";
@@ -97,10 +99,7 @@ for (const tell of ["held", "completed"] as const) {
     };
     for (const title of ["First", "Second"])
       await printJob(cups.uri, buildCalibrationPdf(title), "amelie", title);
-    await until("cupsd to be done with both", async () => {
-      const now = await states();
-      return (now.length === 2 && now.every((state) => state === completed)) || undefined;
-    });
+    await untilEqual("cupsd to be done with both", states, [completed, completed]);
     const waiting = await waitForPricedJobs(box, 2);
     assert.deepEqual(
       waiting.map(({ title, login, held }) => [title, login, held]),

@@ -1,11 +1,13 @@
 // Tests printing a kept document again: from the portal, at a keypad, on a touch screen, and at another box.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, hallConfig, printJob, type TestBox } from "../support/box-process.ts";
-import { formCluster, startBoxes, until } from "../support/boxes.ts";
+import { formCluster, startBoxes } from "../support/boxes.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { password } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -139,9 +141,10 @@ test("a document that one box keeps is asked for at another, and stays where it 
   await formCluster(boxes, 1);
   await boxes.at(0).quoin("settings", "set", "spool.keepPrintedHours=2");
   const job = await printOnce(boxes.at(0), "Thesis");
-  await until(
-    async () => (await fetchUser(boxes.at(1))).balance === 47_000,
+  await untilEqualInCluster(
     "the other box knows the charge",
+    async () => (await fetchUser(boxes.at(1))).balance,
+    47_000,
   );
   assert.equal(await askAgain(boxes.at(1), "amelie", job), 200);
   assert.partialDeepStrictEqual(await waitForPricedJobs(boxes.at(0), 1), [{ title: "Thesis" }]);

@@ -1,9 +1,11 @@
 // Tests the page of a jammed printer: its tabs, the request for a repair, and sending its documents elsewhere.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { pagesOn, sendThesis } from "../support/finish-fixture.ts";
@@ -55,7 +57,7 @@ test("a jammed printer's console page moves two jobs to another printer, and lis
 
   await drawer.getByRole("button", { name: "Fermer" }).click();
   await tabs.getByRole("link", { name: "Impressions" }).click();
-  await page.getByRole("cell", { name: "0,15" }).waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "0,15" }));
   assert.equal(await page.getByRole("link", { name: "Thesis" }).count(), 2);
   await tabs.getByRole("link", { name: "Terminal" }).click();
   await page.getByRole("link", { name: "Modifier le terminal" }).waitFor();

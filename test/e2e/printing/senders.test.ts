@@ -1,5 +1,6 @@
 // Tests each way of identifying a sender at a real box (password over TLS, personal URL, plain name, none):
 // which jobs may print, and who pays.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { AuditRow } from "#domain/money/ledger.ts";
@@ -27,6 +28,7 @@ import {
   sendIpp,
 } from "#test/daemon/ipp/ipp-client.ts";
 import { pwgFile, urfFile } from "#test/fixtures/raster-bytes.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { fetchEndedJobs, hallConfig, type TestBox, until } from "../support/box-process.ts";
 import {
   fetchHeldJobs,
@@ -143,10 +145,14 @@ test("an unauthenticated job on a queue that requires authentication cannot be p
   const sent = await sendIpp(portOf(box.ready.ipp), print("safe"));
   assert.equal(sent.status, statuses.ok, "never lost");
   const number = String(jobIdOf(sent));
-  await until("its pages to be counted", async () => {
-    const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { unclaimed: "true" } });
-    return jobs[0]?.impressions === 3 || undefined;
-  });
+  await untilEqual(
+    "its pages to be counted",
+    async () => {
+      const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { unclaimed: "true" } });
+      return jobs[0]?.impressions;
+    },
+    3,
+  );
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   assert.match(await readScreenText(box), /Nothing to print/);
   await box.quoin("sim", "key", "*", "--terminal", "hall");
@@ -247,7 +253,7 @@ test("an IPP Identify-Printer request makes the terminal briefly show which queu
     statuses.ok,
   );
   assert.match(await readScreenText(box), /Documents sent to school print here/);
-  await until("the terminal to rest again", async () => (await readScreenText(box)) === rest || undefined);
+  await untilEqual("the terminal to rest again", () => readScreenText(box), rest);
   await sendIpp(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" });
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   assert.match(await readScreenText(box), /Nothing to print/);

@@ -1,4 +1,5 @@
 // Tests that nothing on a box names an erased person who was an administrator, a cashier and a user.
+
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { copyFile, mkdtemp, rm } from "node:fs/promises";
@@ -18,6 +19,7 @@ import { systemRandom } from "#runtime/random.ts";
 import { requestApi } from "#test/daemon/http/api-fixture.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, printJob, type TestBox, until } from "../support/box-process.ts";
 import { readIfThere } from "../support/data-folder.ts";
@@ -283,9 +285,10 @@ test("a unit that was named after an erased person goes by a title without the n
   await office("POST", `budgets/activity/${path}/allocations`, { amount: 10_000, reason: "Paper" });
   await office("PUT", `closed-months/${previousMonth(previousMonth(new Date().toISOString().slice(0, 7)))}`);
   await office("DELETE", `users/${person.login}/data`);
-  await until(
+  await untilEqual(
     "the new title",
-    async () => (await office("GET", `activities/${path}`)).title === "Workshop …" || undefined,
+    async () => (await office("GET", `activities/${path}`)).title,
+    "Workshop …",
   );
   assert.partialDeepStrictEqual(await office("GET", `groups/${tutees}`), { title: "tutees-…", members: 1 });
   assert.equal((await office("GET", "budget-statements")).statements[0].title, "Workshop …");

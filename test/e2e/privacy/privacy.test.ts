@@ -1,4 +1,5 @@
 // Tests that no card number, code, PIN, password or document title appears in a box's data, log or backup.
+
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import { ignoreMissing } from "#runtime/files.ts";
 import { integerValue, jobIdOf, sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   addPerson,
@@ -102,9 +104,8 @@ test("no secret used in a terminal session appears in the data, the log or a bac
   });
   assert.equal((await sendIpp(ipps, { ...cancel(given), ...proven })).status, statuses.ok);
   assert.equal((await sendIpp(ipp, cancel(unclaimed))).status, statuses.ok);
-  const rows = await until("both ends", async () =>
-    (await fetchEndedJobs(box)).length === 3 ? fetchEndedJobs(box) : undefined,
-  );
+  await untilEqual("the ended jobs", async () => (await fetchEndedJobs(box)).length, 3);
+  const rows = await fetchEndedJobs(box);
   assert.deepEqual(rows.map((each) => each.title).toSorted(), ["", "", title.printed]);
 
   const beside = await newDirectory();

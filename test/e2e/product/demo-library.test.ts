@@ -1,11 +1,12 @@
 // Tests `npm run demo -- --library` through the links, logins and code that it prints.
+
 import assert from "node:assert/strict";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import type { Screen } from "#terminals/screen.ts";
 import { cookieOf, requestApi } from "#test/daemon/http/api-fixture.ts";
-import { until } from "../support/box-process.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { readDemoLink, startDemo, demoTimeoutMs as timeout } from "../support/demo-run.ts";
 
 /** Inserts 2.00 at the kiosk, makes six copies and leaves. Returns the receipt. */
@@ -17,10 +18,14 @@ async function photocopy(kioskLink: string) {
   });
   const headers = { ...csrf, cookie: cookieOf(bound) };
   const send = (path: string, body: object) =>
-    until(`the kiosk to take ${path}`, async () => {
-      const { status } = await requestApi({ url, headers }, "POST", `/api/v1/kiosk/${path}`, { body });
-      return status === 200 || undefined;
-    });
+    untilEqual(
+      `the kiosk to take ${path}`,
+      async () => {
+        const { status } = await requestApi({ url, headers }, "POST", `/api/v1/kiosk/${path}`, { body });
+        return status;
+      },
+      200,
+    );
   await send("coins", { amount: 20_000 });
   await send("copies", { function: "copy", pages: 6 });
   await send("keys", { keys: "*" });

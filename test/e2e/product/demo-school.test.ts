@@ -1,5 +1,6 @@
 // Tests `npm run demo`: its school, its ledger, its three web apps, and the simulation bar for cards, keys
 // and printers.
+
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,6 +20,7 @@ import { hasPictures } from "#test/e2e/support/browser/in-page.mjs";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { newDirectory, removeDirectory, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { findLeftoverProcesses } from "../support/demo-run.ts";
 
@@ -280,7 +282,7 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   await picture("strip-idle-1280");
   await strip.getByRole("button", { name: "Amélie", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
-  await page.getByText("0,45 €").waitFor();
+  await waitForAmount(page.getByText("0,45 €"));
   await picture("strip-list-1280");
   await strip.getByRole("button", { name: "0", exact: true }).click();
   await page.locator("[aria-pressed=true]").first().waitFor();

@@ -1,5 +1,6 @@
 // Sets up a faculty from an empty box, with a real OpenLDAP in which students and teachers share their departments,
 // and counts the administrator's acts.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
@@ -17,6 +18,7 @@ import {
   until,
 } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   browserTestMs,
   openBrowser,
@@ -143,7 +145,7 @@ async function choosePayers(window: Window): Promise<void> {
   await press(page, "sans crédit offert");
   await page.getByLabel("Montant par personne", { exact: true }).fill("5");
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /^avec 5,00\s€ offerts chaque semestre$/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /^avec 5,00\s€ offerts chaque semestre$/ }));
   await press(page, "permise");
   await page.getByRole("menuitem", { name: "interdite" }).click();
   await page.getByLabel("Budget de Chimie").fill("300");
@@ -227,7 +229,7 @@ test(`a faculty with one directory for students and staff is set up in at most $
   await connectMail(page, smtp.port);
 
   await see(page, "56 personnes peuvent imprimer");
-  await page.getByText(/5,00\s€ offerts, soit 100 pages/).waitFor();
+  await waitForAmount(page.getByText(/5,00\s€ offerts, soit 100 pages/));
   await page.getByText("Sans département, donc sans budget.").waitFor();
   assert.equal(await page.getByText(/\bfiche/).count(), 0, "everybody has a password in the directory");
   await show(window, "ready");

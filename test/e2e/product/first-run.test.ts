@@ -1,6 +1,7 @@
 // Tests a new box from its setup code to a school that prints, on the screen alone. Also tests skipped steps and
 // their checklist, two browsers at once, and a restart midway. A box restored from a backup must not let anyone
 // set up a first administrator again.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -9,6 +10,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoin } from "#test/daemon/cli/quoin.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { settings as settingLabels } from "#words/fr/settings.ts";
@@ -21,6 +23,7 @@ import {
   until,
 } from "../support/box-process.ts";
 import { watchAdministrator } from "../support/browser/act-counter.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -249,7 +252,7 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
 
   await heading(page, "330 personnes peuvent imprimer");
   await press(page, "Imprimer un essai");
-  await page.getByText(/C'est imprimé et compté\s: 0,30.*remboursé/).waitFor();
+  await waitForAmount(page.getByText(/C'est imprimé et compté\s: 0,30.*remboursé/));
   assert.partialDeepStrictEqual(await box.quoin("user", "show", "nadia"), {
     balance: 0,
     email: "nadia@trois-rives.example",
@@ -273,7 +276,7 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
     await sender.page.getByRole("banner").getByRole("link", { name: whatPays }).waitFor();
     await sender.page.getByText("3 pages · dont 1 en couleur").waitFor();
     await press(sender.page, printThree);
-    await until("the paper", async () => printer.paper.length === before + 3 || undefined);
+    await untilEqual("the paper", () => printer.paper.length, before + 3);
     await sender.page.close();
   }
   const youngest = await sendWithSlip(t, browser, box, pupilSlips, "leonie.abadie");
@@ -494,6 +497,6 @@ test("the setup assistant proposes a share of a class's budget, beyond which a p
   await press(page, /^Ouvrir 1 budget/);
   await heading(page, "L'envoi des e-mails");
   const pupil = await sendWithSlip(t, browser, box, slips, "noe.abadie");
-  await pupil.page.getByText(/reste 0,10.€ sur 0,10.€.*payer vous-même/).waitFor();
+  await waitForAmount(pupil.page.getByText(/reste 0,10.€ sur 0,10.€.*payer vous-même/));
   await show(pupil, "share-refused");
 });

@@ -1,5 +1,6 @@
 // Tests the manual in a browser: accessibility, search, the help links from each page, and that its
 // screenshots are up to date.
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,10 +8,10 @@ import { test } from "node:test";
 import { portalShots } from "#test/manual/portal-shots.ts";
 import { shots } from "#test/manual/shots.ts";
 import { settleMs, visitShots } from "#test/manual/walk.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { picturesFolderOf } from "#webui/help/book.ts";
-import { until } from "../support/box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { shareHall } from "../support/hall.ts";
 
@@ -25,12 +26,9 @@ test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual 
   const wrong = await visitShots(t, isSweep ? shots : portalShots, async ({ shot, language, read }) => {
     const expected = await readFile(join(picturesFolderOf(language), `${shot.name}.txt`), "utf8");
     let now = "";
-    const same = await until(
-      "the page to say it",
-      async () => (now = await read()) === expected || undefined,
-      settleMs,
-    ).catch(() => false);
-    if (!same)
+    const readAndKeep = async (): Promise<string> => (now = await read());
+    await untilEqual("the page to say it", readAndKeep, expected, settleMs).catch(() => undefined);
+    if (now !== expected)
       aged.push(
         `the manual's picture ${language}/${shot.name} no longer shows what the page says: npm run manual\n${firstChange(expected, now)}`,
       );

@@ -1,4 +1,5 @@
 // Tests kinds of place and their languages: the first run of a library, the command line, and a later change.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { type TestContext, test } from "node:test";
@@ -6,6 +7,7 @@ import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -144,7 +146,7 @@ test("a site in use keeps its tabs and rights, and its terminal and slips follow
   await page.getByRole("heading", { name: "Type your code" }).waitFor();
   await press("Français");
   await card();
-  await page.getByText("Crédit 5,00 €").waitFor();
+  await waitForAmount(page.getByText("Crédit 5,00 €"));
   await card("BADA55");
   await page.getByText("Hugo").waitFor();
   await page.locator("html[lang=en]").waitFor();

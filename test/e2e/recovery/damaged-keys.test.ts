@@ -1,11 +1,13 @@
 // Tests a box whose key file was corrupted while it was stopped: it starts, and reports what no longer works
 // before users are affected.
+
 import assert from "node:assert/strict";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
-import { printJob, type TestBox, until } from "../support/box-process.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
+import { printJob, type TestBox } from "../support/box-process.ts";
 import { restartBoxProcess, startHallInOwnProcess, waitForPricedJobs } from "../support/hall.ts";
 
 const damage = async (box: TestBox): Promise<readonly string[]> =>
@@ -34,7 +36,7 @@ test("damaged encryption keys are reported at start-up until they are restored",
       whole.map((byte, i) => (i < 16 ? byte ^ 0xff : byte)),
     );
     const hurt = await restartBoxProcess(t, data);
-    await until(`${file} to be found`, async () => (await damage(hurt)).join() === code || undefined);
+    await untilEqual(`${file} to be found`, async () => (await damage(hurt)).join(), code);
     await hurt.stop();
     await writeFile(path, whole);
   }
@@ -43,8 +45,9 @@ test("damaged encryption keys are reported at start-up until they are restored",
   await mended.stop();
   await rm(join(data, "spool"), { recursive: true });
   const emptied = await restartBoxProcess(t, data);
-  await until(
+  await untilEqual(
     "a missing document to be told from a damaged key",
-    async () => (await damage(emptied)).join() === "documents-lost" || undefined,
+    async () => (await damage(emptied)).join(),
+    "documents-lost",
   );
 });

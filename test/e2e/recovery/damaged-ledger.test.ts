@@ -1,10 +1,12 @@
 // A main box with real etcd, whose ledger is damaged while the ordinary box is off.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   annex,
@@ -32,7 +34,11 @@ test("a damaged ledger takes no money, and is repaired from a box that was off",
   );
   await site.stop(annex);
   await pay(site, main, "missed");
-  await until(async () => (await readLedgerStatus(site, main)).behind === 0, "it is in the ledger");
+  await untilEqualInCluster(
+    "it is in the ledger",
+    async () => (await readLedgerStatus(site, main)).behind,
+    0,
+  );
   await changeRow(site, main, "first");
   assert.equal((await site.sendWithRetries(main, "GET", "ledger/verification"))["ok"], false);
   assert.equal((await pay(site, main, "refused")).code, "ledger-damaged");

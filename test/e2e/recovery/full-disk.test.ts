@@ -1,5 +1,6 @@
 // Tests a box whose disk is full: it reports that, keeps everything that it acknowledged, and recovers once
 // there is space.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { open, unlink } from "node:fs/promises";
@@ -11,6 +12,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { grainyPdf } from "#test/fixtures/pdf-documents.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
@@ -98,10 +100,14 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     const acknowledged = ["Before 1", "Before 2"];
     for (const title of acknowledged)
       await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
-    await until("two priced jobs", async () => {
-      const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
-      return jobs.filter(({ price }) => price !== undefined).length === 2 || undefined;
-    });
+    await untilEqual(
+      "two priced jobs",
+      async () => {
+        const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
+        return jobs.filter(({ price }) => price !== undefined).length;
+      },
+      2,
+    );
     let money = await balance(box);
 
     await disk.fill();
@@ -142,19 +148,23 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
       ),
     );
     acknowledged.push("After");
-    const later = await until("a top-up to be taken again", async () => {
-      const { code } = await runQuoinInProcess([
-        "topup",
-        "amelie",
-        "1.00",
-        "--reason",
-        "room again",
-        "--data",
-        disk.mount,
-      ]);
-      return code === 0 ? true : undefined;
-    });
-    if (later) money += 10_000;
+    await untilEqual(
+      "a top-up to be taken again",
+      async () => {
+        const { code } = await runQuoinInProcess([
+          "topup",
+          "amelie",
+          "1.00",
+          "--reason",
+          "room again",
+          "--data",
+          disk.mount,
+        ]);
+        return code;
+      },
+      0,
+    );
+    money += 10_000;
     await until("the job in the list", async () => (await heldTitles(box)).includes("After") || undefined);
     assert.deepEqual(await heldTitles(box), acknowledged.toSorted());
 
@@ -228,7 +238,7 @@ test("the disk fills while a job prints: what came out is charged once there is 
   await releaseWithCard(box);
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   await disk.fill();
-  await until("the last side", async () => printer.paper.length === 3 || undefined);
+  await untilEqual("the last side", () => printer.paper.length, 3);
   // Although the disk is full, the store's file might still have enough unused space inside it to record the
   // final charge. If not, the money stays reserved. Accept both outcomes.
   const at = await until(
@@ -241,7 +251,7 @@ test("the disk fills while a job prints: what came out is charged once there is 
         (balance === 50_000 && reserved === 3000) || (balance === 47_000 && reserved === 0),
         `${balance}, ${reserved} set aside`,
       );
-      return reserved === 0 ? "on the full disk" : undefined;
+      return reserved > 0 ? undefined : "on the full disk";
     },
     3_000,
   ).catch(() => "once there was room");

@@ -1,5 +1,6 @@
 // Tests restoring through a running box's API: the resulting data, refused backups, and a backup that cannot
 // start.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -9,6 +10,7 @@ import { type TestContext, test } from "node:test";
 import { defined } from "#domain/defined.ts";
 import type { RestoreView } from "#features/backup/routes/restore.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   furnishBox,
@@ -236,10 +238,16 @@ test("a restore from the console requires the administrator's password again", a
   assert.equal((await start({})).status, 401);
   assert.equal((await start({ password: "something else" })).status, 401);
   assert.equal((await start({ password })).status, 200);
-  await until("the session to be over", async () => {
-    const now = await fetch(new URL("/api/v1/session", page), { headers: { cookie } }).catch(() => undefined);
-    return now?.status === 401 || undefined;
-  });
+  await untilEqual(
+    "the session to be over",
+    async () => {
+      const now = await fetch(new URL("/api/v1/session", page), { headers: { cookie } }).catch(
+        () => undefined,
+      );
+      return now?.status;
+    },
+    401,
+  );
 });
 
 test("a box killed just after a restore is confirmed starts with all the old or all the new data", async (t) => {

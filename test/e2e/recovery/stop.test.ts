@@ -1,12 +1,15 @@
 // Tests stopping a printing or jammed job, by its owner, in the console and on the command line. The credit
 // and the ledger must follow at once.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole, openConsolePage } from "../support/browser/console.ts";
 import { openPortalAsAmelie } from "../support/browser/portal-person.ts";
@@ -110,7 +113,7 @@ test("the portal prints on the printer that the user chose, even if another one 
   const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByLabel("Imprimante", { exact: true }).selectOption("hall");
   const essay = page.getByRole("article", { name: "Exposé" });
-  await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
+  await waitForAmount(essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }));
   await picture("portal-printer");
 
   // Make another printer cheaper. The box now proposes it first, but the user's choice stays.
@@ -123,7 +126,7 @@ test("the portal prints on the printer that the user chose, even if another one 
     body: { ...beside, price: "cheap" },
   });
   await page.reload();
-  await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
+  await waitForAmount(essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }));
 
   // The page asks for another printer once the chosen one is removed.
   await client.call("PUT /api/v1/queues/{queue}", {
@@ -148,7 +151,7 @@ test("the portal prints on the printer that the user chose, even if another one 
 
   printer.jam(1);
   await essay.getByRole("button", { name: /à hall/ }).click();
-  await until("the first side", async () => printer.paper.length === 1 || undefined);
+  await untilEqual("the first side", () => printer.paper.length, 1);
   const stop = essay.getByRole("button", { name: "Arrêter l'impression" });
   await stop.waitFor();
   await picture("portal-printing");

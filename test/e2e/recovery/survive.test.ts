@@ -1,5 +1,6 @@
 // Tests that a real box survives: flipped bytes in its files, a restore in another place, being stopped while
 // it releases a job, a second daemon being started, and being killed while many jobs are submitted.
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { cp, mkdir, open, readdir, readFile, rm } from "node:fs/promises";
@@ -7,6 +8,7 @@ import { join } from "node:path";
 import { after, type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoin, runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import {
   type BoxProcess,
@@ -190,11 +192,8 @@ for (const { story, put } of [
 }
 
 /** Waits until every row is in the ledger. */
-const waitForLedger = (box: TestBox): Promise<true> =>
-  until(
-    "the keeper",
-    async () => (await box.client.call("GET /api/v1/status", {})).books.behind === 0 || undefined,
-  );
+const waitForLedger = (box: TestBox): Promise<void> =>
+  untilEqual("the keeper", async () => (await box.client.call("GET /api/v1/status", {})).books.behind, 0);
 
 async function createTempDirectory(t: TestContext): Promise<string> {
   const directory = await newDirectory();
@@ -225,10 +224,14 @@ test("a corrupted held document is reported to its owner and not charged, and ot
     Array.from({ length: 16 }, (_, i) => Math.floor(size / 2) + i),
   );
   await printJob(box.ready.ipp, buildCalibrationPdf("Sound"), "amelie", "Sound");
-  await until("both prices", async () => {
-    const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
-    return jobs.filter(({ price }) => price !== undefined).length === 2 || undefined;
-  });
+  await untilEqual(
+    "both prices",
+    async () => {
+      const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
+      return jobs.filter(({ price }) => price !== undefined).length;
+    },
+    2,
+  );
   await releaseWithCard(box);
   const rows = await waitForEndedJobs(box);
   assert.deepEqual(
@@ -240,7 +243,7 @@ test("a corrupted held document is reported to its owner and not charged, and ot
     new Set([true]),
     "only the sound one came out",
   );
-  await until("nothing to be reserved", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  await untilEqual("nothing to be reserved", async () => (await fetchUser(box)).reserved, 0);
   assert.equal((await fetchUser(box)).balance, 47_000);
   const left = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) } });
   assert.equal(left.held, true);
@@ -254,7 +257,7 @@ test("a backup restores balances, cards and codes into a new directory, unless a
   await waitForPricedJob(box);
   await releaseWithCard(box);
   await waitForEndedJobs(box);
-  await until("money to be free", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  await untilEqual("money to be free", async () => (await fetchUser(box)).reserved, 0);
   const waiting = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Left behind");
   await until("a priced job", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
@@ -320,7 +323,7 @@ test("SIGTERM while a job prints: the box ends at once, and the next start charg
     [row?.impressions, row?.charged, printer.paper.length, printer.documents.length],
     [3, 3000, 3, 1],
   );
-  await until("money to be free", async () => (await fetchUser(life)).reserved === 0 || undefined);
+  await untilEqual("money to be free", async () => (await fetchUser(life)).reserved, 0);
   assert.equal((await fetchUser(life)).balance, 47_000);
 });
 

@@ -1,12 +1,14 @@
 // Tests a cluster that runs unattended. A PIN that is locked at one box is locked at every box. Nothing
 // expires when more than a year passes. A network card reader still releases jobs when its box is cut off
 // from the cluster.
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -92,6 +94,6 @@ test("an unattended cluster shares PIN lockouts, works after 400 days, and print
   await pressKeys(box, "7531#");
   await waitForScreen(box, /to print.*0\.\d\d/);
   await pressKeys(box, "0##");
-  await until(async () => (await fetchUser(box)).balance === 47_000, "it is charged");
+  await untilEqualInCluster("it is charged", async () => (await fetchUser(box)).balance, 47_000);
   assert.equal(printer.paper.length, 3);
 });

@@ -2,12 +2,14 @@
 // strace lists the daemon's write, sync, rename, remove and send calls. Each later run is killed as it enters
 // one of those calls. strace counts `when=N` per thread, so only one thread is traced at a time.
 // UV_THREADPOOL_SIZE=1 keeps all file work on one pool thread.
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { cp, readdir, readFile, stat } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { systemClock } from "#runtime/clock.ts";
+import { untilEqual, untilMatch } from "#test/runner/deadline.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 
 export type ThreadName = "main" | "pool";
@@ -69,16 +71,24 @@ export async function startSignedInBox(prepared: PreparedData): Promise<BoxProce
   const data = await newDirectory();
   await cp(prepared.data, data, { recursive: true });
   const box = await startBoxProcess({ data, env });
-  await until("the printer's state", async () => {
-    const { printers } = await box.client.call("GET /api/v1/printers", {});
-    return printers[0]?.state === "idle" ? true : undefined;
-  });
+  await untilEqual(
+    "the printer's state",
+    async () => {
+      const { printers } = await box.client.call("GET /api/v1/printers", {});
+      return printers[0]?.state;
+    },
+    "idle",
+  );
   const params = { terminal: "hall" };
   await box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: "C0FFEE" } });
-  await until("the list at the terminal", async () => {
-    const { state, lines } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params });
-    return state === "list" && lines.some((line) => line.includes("0.30")) ? true : undefined;
-  });
+  await untilMatch(
+    "the list at the terminal",
+    async () => {
+      const { state, lines } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params });
+      return `${state}: ${lines.join(" ")}`;
+    },
+    /^list: .*0\.30/,
+  );
   return box;
 }
 

@@ -1,9 +1,11 @@
 // A second printer beside the hall's, and a document that jams there.
+
 import type { TestContext } from "node:test";
 import { keyword } from "#ipp-protocol/build.ts";
 import type { Attribute } from "#ipp-protocol/message.ts";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { printJob, type TestBox, until } from "./box-process.ts";
 import { fetchHeldJobs, type Hall } from "./hall.ts";
 
@@ -57,10 +59,14 @@ export async function jamAtLibrary({ box, printer }: Hall, job: string, sides: n
     body: { printer: "library" },
     once: `release-${job}`,
   });
-  await until("the jam", async () => {
-    const { state } = await box.client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
-    return state === "processing-stopped" || undefined;
-  });
+  await untilEqual(
+    "the jam",
+    async () => {
+      const { state } = await box.client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
+      return state;
+    },
+    "processing-stopped",
+  );
 }
 
 export const pagesOn = ({ paper }: FakePrinter): number[] => paper.flatMap(({ pages }) => pages);

@@ -1,9 +1,11 @@
 // The standard end-to-end fixture, a "hall": a box with a fake printer, a terminal and a user, stopped when
 // the test ends. Also has helpers that operate the terminal.
+
 import { after, type TestContext } from "node:test";
 import type { JobRow } from "#domain/money/ledger.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
+import { untilMatch } from "#test/runner/deadline.ts";
 import {
   type BoxProcess,
   type BoxProcessOptions,
@@ -125,16 +127,8 @@ export const pressKeys = (box: TestBox, typed: string): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/keys", { params, body: { keys: typed } });
 
 /** Waits until the terminal's screen matches the pattern, and returns its text. */
-export async function waitForScreen(box: TestBox, pattern: RegExp): Promise<string> {
-  let now = "";
-  const look = async () => {
-    now = await readScreenText(box);
-    return pattern.test(now) ? now : undefined;
-  };
-  return until(`the terminal to say ${pattern}`, look).catch((error: Error) => {
-    throw new Error(`${error.message}; it says: ${now}`, { cause: error });
-  });
-}
+export const waitForScreen = (box: TestBox, pattern: RegExp): Promise<string> =>
+  untilMatch("the terminal's screen", () => readScreenText(box), pattern);
 
 export const tapCard = (box: TestBox, card: string): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: card } });

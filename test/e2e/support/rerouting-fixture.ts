@@ -1,9 +1,10 @@
 // A jammed hall beside a working library, and the requests that send the hall's jobs there.
+
 import type { TestContext } from "node:test";
 import type { ReroutedJobView } from "#features/jobs/routes/rerouting.ts";
 import { cookieOf, type Endpoint, requestApi } from "#test/daemon/http/api-fixture.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
-import { until } from "./box-process.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { addLibrary } from "./finish-fixture.ts";
 import { startHall } from "./hall.ts";
 
@@ -19,10 +20,7 @@ export async function startTwoPrinters(t: TestContext) {
   const socket: Endpoint = { socketPath: `${box.data}/quoin.sock` };
   const call = (route: string, body?: object) => mustRequest(socket, route, body);
   const waitForHall = (state: string) =>
-    until(
-      `the hall to be ${state}`,
-      async () => (await call("GET printers/hall")).state === state || undefined,
-    );
+    untilEqual(`the hall to be ${state}`, async () => (await call("GET printers/hall")).state, state);
   return {
     box,
     hall,

@@ -1,8 +1,10 @@
 // A site of a main box and an ordinary one, each in a network namespace, for the day on which one is lost.
+
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { namespaceLinks } from "#test/rig/namespaces.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { password } from "./browser/console.ts";
 
 export const [main, annex] = [0, 1] as const;
@@ -44,7 +46,11 @@ export const goOnAlone = (site: Site, at: number, proof?: string) =>
   });
 
 export const waitUntilDeciding = (site: Site, at: number): Promise<unknown> =>
-  until(async () => (await site.view(at))?.role === "voter" && !(await site.isAlone(at)), "the box decides");
+  untilEqualInCluster(
+    "the box decides",
+    async () => ({ role: (await site.view(at))?.role, isAlone: await site.isAlone(at) }),
+    { role: "voter", isAlone: false },
+  );
 
 export async function assertSoundLedger(site: Site, at: number): Promise<void> {
   const { ok, sentence } = await site.sendWithRetries(at, "GET", "ledger/verification");

@@ -1,13 +1,15 @@
 // Tests that a university with semesters and a library with a calendar year each live through a year on a real
 // box, whose clock is moved and whose machine is in another time zone.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { hourMs } from "#domain/time-units.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { beginningOf } from "#runtime/days.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { hallConfig, printJob, until } from "../support/box-process.ts";
+import { hallConfig, printJob } from "../support/box-process.ts";
 import { startHallInOwnProcess, waitForPricedJobs } from "../support/hall.ts";
 import { createJumpingClock } from "../support/jumping-clock.ts";
 
@@ -59,7 +61,7 @@ async function openPlace(t: TestContext, firstDay: string, ...calendar: string[]
       await printJob(box.ready.ipp, buildCalibrationPdf(), "colette");
       const [{ id = "" } = {}] = await waitForPricedJobs(box, 1);
       await box.quoin("job", "release", id, "--printer", "hall");
-      await until("the pages in the report", async () => (await read()).pages === pages + 3 || undefined);
+      await untilEqual("the pages in the report", async () => (await read()).pages, pages + 3);
     },
     /** Moves to half past midnight of a day, and compares the figures that are given. */
     async expectOn(day: string, expected: Partial<Awaited<ReturnType<typeof read>>>): Promise<void> {

@@ -1,7 +1,9 @@
 // Tests in a browser what visitors and operators are told of a copier that lets two sheets out after its lock.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startModule } from "#test/fakes/devices/io-module.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { hallConfig } from "../support/box-process.ts";
@@ -27,7 +29,7 @@ test("a visitor reads what is missing for black and for colour, until the site p
   await picture("run-on-untried");
   await page.getByRole("button", { name: words("admin.copier.lock.color") }).click();
   for (const isOpen of [true, false]) {
-    await waitUntil("the colour relay", () => module.isOpen(1) === isOpen);
+    await untilEqual("the colour relay", () => module.isOpen(1), isOpen);
     module.pulse(isOpen ? 1 : 2, 1);
   }
   await page.getByText(words("admin.copier.lock.color.right")).waitFor();

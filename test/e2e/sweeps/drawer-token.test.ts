@@ -1,11 +1,13 @@
 // Tests real boxes that may not come back by themselves: both sides say why, a token readmits the box, and
 // an administrator decides about the money that it took.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeJoinToken, joinCluster } from "#cluster/index.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import type { TestBox } from "../support/box-process.ts";
 import { until } from "../support/boxes.ts";
@@ -28,11 +30,11 @@ const options = { skip: needs("etcd", "faketime", "chromium-headless-shell"), ti
 const runCommand = async ({ data }: TestBox, ...args: string[]): Promise<string> =>
   (await runQuoinInProcess([...args, "--data", data])).stdout;
 
-const waitForPayments = (box: TestBox, count: number) =>
-  until(async () => {
-    const { payments } = await box.client.call("GET /api/v1/cluster/payments", {});
-    return payments.length === count && payments;
-  }, `${count} payments wait`);
+async function waitForPayments(box: TestBox, count: number) {
+  const list = async () => (await box.client.call("GET /api/v1/cluster/payments", {})).payments;
+  await untilEqualInCluster("the payments that wait", async () => (await list()).length, count);
+  return list();
+}
 
 async function checkScreen(window: Window, name: string): Promise<void> {
   await window.page.setViewportSize(sizes.phone);

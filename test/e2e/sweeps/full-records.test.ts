@@ -1,12 +1,14 @@
 // Tests a cluster in which a box of the second release still decides: its single records fill up, the upgraded
 // box says so, and after the last upgrade they take more.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
-import { Site, until } from "#test/rig/site.ts";
+import { Site } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { createJumpingClock } from "../support/jumping-clock.ts";
 
@@ -47,19 +49,23 @@ test("more quotas and permissions than version 2 can store are refused until eve
     await site.sendWithRetries(0, "PUT", `${path}/${nameOf(n)}`, body);
     while (n < 1_000 && (await send(n)).outcome === "done") n++;
     assert.match(String((await send(n)).body?.["detail"]), /full until every box is updated/);
-    await until(async () => (await countAt(1, list)) === n, `the older box has ${n} ${list}`);
+    await untilEqualInCluster(`the older box has ${n} ${list}`, () => countAt(1, list), n);
     counts.set(list, n);
   }
 
   await upgrade(1);
-  await until(async () => {
-    await clock.forward(site.running(0), 4 * 60);
-    return (await site.view(1))?.level === ownFeatureLevel;
-  }, "what is new begins");
+  await untilEqualInCluster(
+    "what is new begins",
+    async () => {
+      await clock.forward(site.running(0), 4 * 60);
+      return (await site.view(1))?.level;
+    },
+    ownFeatureLevel,
+  );
   for (const { list, path, body } of changes) {
     const n = counts.get(list) ?? 0;
     for (const each of [0, n, n + 1]) await site.sendWithRetries(0, "PUT", `${path}/${nameOf(each)}`, body);
     assert.equal(await countAt(0, list), n + 2);
-    await until(async () => (await countAt(1, list)) === n + 2, `the observer has all ${list}`);
+    await untilEqualInCluster(`the observer has all ${list}`, () => countAt(1, list), n + 2);
   }
 });

@@ -1,5 +1,6 @@
 // Walks from an empty box to a visitor who has photocopied with coins and a patron who has printed from home. An act
 // is a press, a filled field, a typed number or an opened address. Coins and the copier's own button are not counted.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { buildDemoPdf } from "#demo/documents.ts";
 import { sipAccount, startLibrarySystem } from "#demo/library-system.ts";
 import { type FakeIoModule, startModule } from "#test/fakes/devices/io-module.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import {
@@ -16,6 +18,7 @@ import {
   type TestBox,
   until,
 } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -201,7 +204,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   // This stands for the patron's way to the library, during which the visitor's receipt leaves the screen.
   await tablet.page.getByRole("button", { name: "Quitter" }).click();
   await release(tablet, box);
-  await waitUntil("the patron's page", () => printer.paper.length === 1);
+  await untilEqual("the patron's page", () => printer.paper.length, 1);
   await tablet.page.getByRole("heading", { name: /^Au revoir/ }).waitFor();
   assert.equal(module.isOpen(), false);
   await tablet.picture("library-printed");
@@ -213,7 +216,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   assert.ok(librarian.acts + home.acts + tablet.acts <= 35);
 
   await page.goto(new URL("/admin/reports/takings", box.ready.http).href);
-  await page.getByRole("row", { name: /Monnayeur.*Espèces 1,00\s€ 1,50\s€ 0,50\s€ 2/ }).waitFor();
+  await waitForAmount(page.getByRole("row", { name: /Monnayeur.*Espèces 1,00\s€ 1,50\s€ 0,50\s€ 2/ }));
   // The patron walks away, and the terminal signs them out by itself.
   await tablet.page
     .getByRole("heading", { name: /^Au revoir/ })

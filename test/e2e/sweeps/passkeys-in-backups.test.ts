@@ -1,4 +1,5 @@
 // Tests what a backup, a restore on another machine and an erasure do to passkeys, with real boxes.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
@@ -6,8 +7,9 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { password } from "#test/daemon/http/api-fixture.ts";
 import { boxProgram } from "#test/runner/box-program.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { newDirectory, removeDirectory, type TestBox, until } from "../support/box-process.ts";
+import { newDirectory, removeDirectory, type TestBox } from "../support/box-process.ts";
 import { ApiBrowser, outcomeOf } from "../support/browser/api-browser.ts";
 import { addAdministrator } from "../support/browser/console.ts";
 import { listFilesWith } from "../support/file-search.ts";
@@ -64,7 +66,7 @@ test("passkeys outlast a restore on another machine; an erased person's are gone
   // The clean-up runs two minutes after an erasure, and five minutes after a start.
   const assertErasedAfter = async (minutes: number): Promise<void> => {
     await clock.forward(box, minutes * 60);
-    await until("her passkey to go", async () => listTraces().length === 0 || undefined);
+    await untilEqual("her passkey to go", () => listTraces().length, 0);
   };
   assert.notDeepEqual(listTraces(), []);
   const waiting = new ApiBrowser(box);

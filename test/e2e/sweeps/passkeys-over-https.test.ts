@@ -1,4 +1,5 @@
 // Tests passkeys in Chromium over HTTPS, under a domain name whose certificate the browser really verifies.
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { chromium } from "playwright-core";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { hallConfig, newDirectory, removeDirectory } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { openWindow, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { installAuthority } from "../support/browser/browser-trust.ts";
 import { addAdministrator, params, submitSignIn } from "../support/browser/console.ts";
@@ -63,6 +65,6 @@ test("over HTTPS an administrator adds a passkey, signs in with it and confirms 
   await clock.forward(box, 3600);
   await page.getByRole("button", { name: /Ajouter 80,00/ }).click();
   await button("sign-in.passkey").click();
-  await page.getByText("80,00 € ajoutés à Amélie.").waitFor();
+  await waitForAmount(page.getByText("80,00 € ajoutés à Amélie."));
   assert.equal((await fetchUser(box)).balance, 850_000);
 });

@@ -1,5 +1,6 @@
 // Tests a visitor at the touch screen in its three sizes: photocopies by coins, bank card and phone, and coins
 // for a print.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -8,12 +9,14 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import type { Screen } from "#terminals/screen.ts";
 import { startModule } from "#test/fakes/devices/io-module.ts";
 import { CardOnReader } from "#test/fakes/devices/mdb-adapter.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, newDirectory, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
-import { addLockedCopier, insertCoin, waitUntil } from "../support/locked-copier.ts";
+import { addLockedCopier, insertCoin } from "../support/locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
   const data = await newDirectory();
@@ -80,7 +83,7 @@ async function copyWithCoins({ box, module, kiosk, phone, shows, scan }: Library
   const link = await scan();
   await shows(/Reprenez votre monnaie/, "receipt");
   await phone.page.goto(link);
-  await phone.page.getByText(/1,10/).waitFor();
+  await waitForAmount(phone.page.getByText(/1,10/));
   await phone.picture("photocopy-phone-receipt");
 }
 
@@ -88,7 +91,7 @@ async function copyWithCoins({ box, module, kiosk, phone, shows, scan }: Library
 async function copyByCard({ box, module, card, kiosk, shows }: Library): Promise<void> {
   await kiosk.press(/Photocopier/);
   await kiosk.press(/0,75/);
-  await waitUntil("the reader to ask for a card", () => card.state === "VEND");
+  await untilEqual("the reader to ask for a card", () => card.state, "VEND");
   await shows(/carte/, "card");
   card.hold();
   await waitForScreen(box, /Credit left €0\.75 Start/);
@@ -105,7 +108,7 @@ async function copyByPhone({ box, module, kiosk, phone, scan }: Library): Promis
   await kiosk.press(/Photocopier/);
   await waitForScreen(box, /Insert/);
   await page.goto(await scan());
-  await page.getByRole("button", { name: /0,75/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /0,75/ }));
   await phone.picture("photocopy-phone-pay");
   await page.getByRole("button", { name: /0,75/ }).click();
   await page.getByRole("button", { name: "Payer", exact: true }).click();
@@ -146,7 +149,7 @@ async function readDeposit({ box, module, kiosk, shows }: Library): Promise<void
     body: { part: "stopped", made: 10 },
   });
   for (const isOpen of [true, false]) {
-    await waitUntil("the copier's lock", () => module.isOpen() === isOpen);
+    await untilEqual("the copier's lock", () => module.isOpen(), isOpen);
     module.pulse(1);
   }
   await trial;

@@ -1,12 +1,13 @@
 // Sets the public address and the networks in the console, and finds the address on the poster and on paper.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { screenshotFolder } from "#test/setup/pictures.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
-import { until } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { startHall } from "../support/hall.ts";
@@ -52,10 +53,7 @@ test("an administrator names the networks and the public address, which every pa
   await card.getByText("imprimer.example").waitFor();
   await press(page.getByRole("group", { name: "Internet" }), say("fr", "networks.allows.console"));
   await page.getByRole("menuitem", { name: say("fr", "networks.allows.portal") }).click();
-  await until(
-    "the choice",
-    async () => (await box.quoin("network", "list"))["elsewhere"] === "portal" || undefined,
-  );
+  await untilEqual("the choice", async () => (await box.quoin("network", "list"))["elsewhere"], "portal");
   await desk.assertAccessible();
 
   await press(card, say("fr", "public-address.poster"));

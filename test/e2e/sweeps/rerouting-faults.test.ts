@@ -1,11 +1,12 @@
 // Tests sending a stopped printer's jobs to another with real boxes: in a cluster, during a cut, and with a box
 // that is killed halfway.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
-import { DeadlineError } from "#test/runner/deadline.ts";
+import { DeadlineError, untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { furnishBox, printJob, type TestBox } from "../support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../support/boxes.ts";
@@ -55,9 +56,10 @@ async function jam(
       "the job at this box",
     );
     await call(box, `POST jobs/${job}/release`, { printer });
-    await until(
-      async () => (await call(box, `GET jobs/${jobs[0]}`)).state === "processing-stopped",
+    await untilEqualInCluster(
       "the jam",
+      async () => (await call(box, `GET jobs/${jobs[0]}`)).state,
+      "processing-stopped",
     );
   }
 }
@@ -126,7 +128,7 @@ test("jammed jobs move to another printer even if the request, the printer and t
     await jam(printing, hall, jobs);
     const before = library.paper.length;
     assert.deepEqual(outcomesOf(await reroute(asked, jobs)), Array(21).fill(200));
-    await until(async () => (await call(asked, "GET jobs?held=false")).total === 0, "the prints");
+    await untilEqualInCluster("the prints", async () => (await call(asked, "GET jobs?held=false")).total, 0);
     assert.equal(library.paper.length - before, 21);
   });
 
@@ -138,7 +140,11 @@ test("jammed jobs move to another printer even if the request, the printer and t
     await until(async () => (await call(asked, `GET jobs/${witness}`)).away, "the box is missed");
     assert.deepEqual(outcomesOf(await reroute(asked, [job])), ["job-not-here"]);
     hall.resume();
-    await until(async () => (await call(asked, `GET jobs/${job}`)).state === "completed", "the print");
+    await untilEqualInCluster(
+      "the print",
+      async () => (await call(asked, `GET jobs/${job}`)).state,
+      "completed",
+    );
   });
   await asked.quoin("ledger", "verify");
 });
@@ -159,7 +165,7 @@ test("an offline box moves a jammed job to another printer of its queue, but ref
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   assert.deepEqual(outcomesOf(await reroute(box, jobs)), [400, "box-cut-off"]);
   hall.resume();
-  await until(async () => hall.paper.length + library.paper.length === 5, "the prints during the cut");
+  await untilEqualInCluster("the prints during the cut", () => hall.paper.length + library.paper.length, 5);
   await boxes.restart(0);
   await until(() => waitForEndedJobs(boxes.at(0), 3), "the journal is booked");
   assert.deepEqual(
@@ -195,7 +201,7 @@ for (const moment of ["cancellation", "move", "first page"] as const)
     await killed.kill();
     const box = await restartBoxProcess(t, killed.data);
     const waitForPrints = () =>
-      until(async () => (await call(box, "GET jobs?held=false")).total === 0, "the prints");
+      untilEqualInCluster("the prints", async () => (await call(box, "GET jobs?held=false")).total, 0);
     await waitForPrints();
     // Canceling a job clears the simulated jam, whereas a real printer stays stopped.
     await hall.close();

@@ -1,12 +1,14 @@
 // Tests a message on the terminal's screen. It is confirmed with its own button, and does not swallow a key
 // press meant for the list of jobs.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Route } from "playwright-core";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { printJob, until } from "../support/box-process.ts";
+import { printJob } from "../support/box-process.ts";
 import { sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -27,7 +29,7 @@ test("after a card tap the touch screen first says that the user's last job was 
     body: { printer: "hall" },
     once: "release-essay",
   });
-  await until("the first side", async () => printer.paper.length === 1 || undefined);
+  await untilEqual("the first side", () => printer.paper.length, 1);
   await box.client.call("DELETE /api/v1/jobs/{job}", { params: job, query: {} });
   await waitForEndedJobs(box, 1);
   printer.resume();

@@ -1,6 +1,7 @@
 // Tests the terminal's screen with printers that jam or lack features. Covers warnings before a user
 // confirms, suggesting the terminal's other printer, the prints of a user who has walked away, and typing a
 // login.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -8,6 +9,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { addPerson, printJob, type TestBox } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "../support/hall.ts";
@@ -114,7 +116,7 @@ test("if a user leaves mid-print, the next user can sign in at once and the prin
       headers: { "quoin-csrf": "kiosk" },
     });
   await card();
-  await page.getByText("0,30 €").first().waitFor();
+  await waitForAmount(page.getByText("0,30 €").first());
   await press("Tout choisir");
   await press(/Imprimer 18 pages/);
   await page.getByRole("button", { name: "Arrêter" }).waitFor();

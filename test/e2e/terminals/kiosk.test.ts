@@ -1,5 +1,6 @@
 // Tests the terminal's screen in a real browser against a real box: signing in by card or code, choosing,
 // printing, and interruptions.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, type TestBox, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import {
@@ -39,10 +41,10 @@ test("at the touch screen a user taps a card, picks a priced job and prints it",
   await shows(/Présentez votre carte/, "idle-800");
   assert.equal(new URL(page.url()).hash, "");
   await card();
-  await page.getByText("Crédit 5,00 €").waitFor();
+  await waitForAmount(page.getByText("Crédit 5,00 €"));
   await showsAgain("1 document à imprimer", "list-800");
   await press(/Rapport de stage/);
-  await page.getByRole("button", { name: /Imprimer 3 pages.*0,30 €/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Imprimer 3 pages.*0,30 €/ }));
   await shows("1 document à imprimer", "chosen-800");
   await press("Options");
   await shows("Rapport de stage", "job-800");
@@ -54,9 +56,9 @@ test("at the touch screen a user taps a card, picks a priced job and prints it",
   await press("Retour");
   await press(/Imprimer 3 pages.*0,30 €/);
   await shows(/Page [23] sur 3/, "printing-800");
-  await page.getByText("3 pages imprimées · 0,30 €").waitFor();
+  await waitForAmount(page.getByText("3 pages imprimées · 0,30 €"));
   await shows(/Au revoir, Amélie/, "result-800");
-  await page.getByText("Crédit 4,70 €").waitFor();
+  await waitForAmount(page.getByText("Crédit 4,70 €"));
   assert.equal(printer.paper.length, 3);
   assert.deepEqual(printer.jobs[0]?.ticket.finishings, [4]);
   await waitForEndedJobs(box);
@@ -103,7 +105,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await shows(en ? "Your code" : "Votre code", `code-${name}`);
     await press(en ? "Erase" : "Effacer");
     await card();
-    await page.getByText(en ? "Credit €5.00" : "Crédit 5,00 €").waitFor();
+    await waitForAmount(page.getByText(en ? "Credit €5.00" : "Crédit 5,00 €"));
     const waiting = en ? "5 documents to print" : "5 documents à imprimer";
     await shows(waiting, `list-${name}`);
     await pick(/Exposé.*0.30/);
@@ -117,9 +119,9 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press(/^2$/);
     await shows(en ? "How many copies?" : "Combien de copies ?", `copies-${name}`);
     await press(en ? "Confirm" : "Valider");
-    await page
-      .getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ })
-      .waitFor();
+    await waitForAmount(
+      page.getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ }),
+    );
     await press(en ? "Back" : "Retour");
     await pick(en ? "Choose all" : "Tout choisir");
     await press(en ? "My selection" : "Ma sélection");
@@ -139,7 +141,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press(en ? /Print 15 pages/ : /Imprimer 15 pages/);
     await page.getByText(en ? /Document 2 of 4/ : /Document 2 sur 4/).waitFor();
     await showsAgain(/Page \d|Printing|Impression en cours/, `printing-${name}`);
-    await page.getByText(en ? "15 pages printed · €1.50" : "15 pages imprimées · 1,50 €").waitFor();
+    await waitForAmount(page.getByText(en ? "15 pages printed · €1.50" : "15 pages imprimées · 1,50 €"));
     await showsAgain(en ? /Goodbye/ : /Au revoir/, `result-${name}`);
     await press(en ? "Leave" : "Quitter");
     await showsAgain(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
@@ -195,13 +197,13 @@ test("the touch screen is fully usable with only a keypad or the Tab key", {
   await page.getByRole("heading", { name: /Present your card/ }).waitFor();
   await page.keyboard.type("4829137");
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /Talk.*€0\.30/ }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: /Talk.*€0\.30/ }));
   await page.keyboard.press("1");
   await page.locator("[aria-pressed=true]").waitFor();
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: /Essay|Talk/ }).waitFor();
   await page.keyboard.press("Enter");
-  await page.getByText("3 pages printed · €0.30").waitFor();
+  await waitForAmount(page.getByText("3 pages printed · €0.30"));
   assert.equal(printer.paper.length, 3);
   await page.keyboard.press("Enter");
   const row = page.getByRole("button", { name: /€0\.30/ });
@@ -211,7 +213,7 @@ test("the touch screen is fully usable with only a keypad or the Tab key", {
   await page.locator("[aria-pressed=true]").waitFor();
   await tabTo(page, /Print 3 pages/);
   await page.keyboard.press("Enter");
-  await page.getByText("3 pages printed · €0.30").waitFor();
+  await waitForAmount(page.getByText("3 pages printed · €0.30"));
   await page.keyboard.press("Escape");
   await page.getByRole("heading", { name: /Present your card/ }).waitFor();
   assert.equal((await waitForEndedJobs(box, 2)).length, 2);
@@ -238,13 +240,13 @@ test("the touch screen offers the documents that the credit covers, at their pri
   await send(box, "Un", "Deux", "Trois");
   const { page, press, card } = await openKioskScreen(t, box, { size: medium });
   await card();
-  await page.getByText("0,30 €").nth(2).waitFor();
+  await waitForAmount(page.getByText("0,30 €").nth(2));
   await press("Tout choisir");
-  await page.getByText(/il manque 0,20/).waitFor();
-  await page.getByText(/suffit pour 2 documents sur 3.*0,60/).waitFor();
+  await waitForAmount(page.getByText(/il manque 0,20/));
+  await waitForAmount(page.getByText(/suffit pour 2 documents sur 3.*0,60/));
   assert.match((await page.getByRole("button", { name: /Imprimer 2 sur 3/ }).textContent()) ?? "", /0,60/);
   await press(/Imprimer 2 sur 3/);
-  await page.getByText("6 pages imprimées · 0,60 €").waitFor();
+  await waitForAmount(page.getByText("6 pages imprimées · 0,60 €"));
   await page.getByText("1 document reste à imprimer.").waitFor();
   assert.equal((await fetchUser(box)).balance, 1_000);
 });
@@ -257,7 +259,7 @@ test("the touch screen warns and lists each document if only one of two printed"
   await send(box, "Un", "Deux");
   const { page, press, card } = await openKioskScreen(t, box, { size: medium });
   await card();
-  await page.getByText("0,30 €").nth(1).waitFor();
+  await waitForAmount(page.getByText("0,30 €").nth(1));
   await press("Tout choisir");
   // A jam holds the first document back while an operator deletes the second.
   printer.jam(1);
@@ -266,7 +268,7 @@ test("the touch screen warns and lists each document if only one of two printed"
   const job = (await waitForPricedJobs(box, 1))[0]?.id ?? "";
   await box.client.call("DELETE /api/v1/jobs/{job}", { params: { job }, query: {} });
   printer.resume();
-  await page.getByText("3 pages imprimées · 0,30 €").waitFor();
+  await waitForAmount(page.getByText("3 pages imprimées · 0,30 €"));
   assert.match((await page.getByRole("heading", { level: 1 }).textContent()) ?? "", /pas été imprimé/);
   const rows = page.getByRole("listitem").filter({ hasText: /^(Un|Deux)/ });
   assert.equal(await rows.count(), 2);
@@ -352,7 +354,7 @@ test("with 18 jobs selected and credit for only 16, the touch screen offers to p
     await press(/Tout choisir/);
     await sees(page.getByText(/il manque 0,40/));
     await shows("18 documents à imprimer", `covered-${name}`);
-    await page.getByRole("button", { name: /Imprimer 16 sur 18.*4,80 €/ }).waitFor();
+    await waitForAmount(page.getByRole("button", { name: /Imprimer 16 sur 18.*4,80 €/ }));
     if (size !== medium) {
       await press("Quitter");
       continue;

@@ -1,11 +1,13 @@
 // Tests a print beside a locked copier and a coin slot, on a whole box: what the next person does after the print
 // neither costs nor pays the person who printed.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { onePagePdf } from "#test/bench/one-page.ts";
 import { startModule } from "#test/fakes/devices/io-module.ts";
 import { needs } from "#test/setup/tools.ts";
 import { hallConfig, printJob } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
 import { fetchUser, startHall, waitForEndedJobs } from "../support/hall.ts";
 import { addLockedCopier, insertCoin, waitUntil } from "../support/locked-copier.ts";
@@ -44,5 +46,5 @@ test("after a print the copier and the coin slot stay shut until the owner touch
   await shows("Le copieur est ouvert", "copier-asked");
   await waitUntil("the copier to open", () => module.isOpen());
   await insertCoin(box, 10_000);
-  await page.getByText(/Crédit 5,95/).waitFor();
+  await waitForAmount(page.getByText(/Crédit 5,95/));
 });

@@ -1,5 +1,6 @@
 // Tests a real box with polled readers: an ACR122U behind Debian's pcscd, a WAVE ID in SDK mode, and a TWN4
 // with the Simple Protocol.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -9,6 +10,7 @@ import { plugInPcProx, withHidraw } from "#test/fakes/devices/hidraw.ts";
 import { h10301, PcProx } from "#test/fakes/devices/pcprox.ts";
 import { cards, createPcscd, needsPcscd } from "#test/fakes/devices/pcscd.ts";
 import { Twn4, twn4OnLine } from "#test/fakes/devices/twn4.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import {
   addPerson,
   newDirectory,
@@ -75,9 +77,10 @@ test("ACR122U, WAVE ID (in SDK mode) and TWN4 card readers are set up, and a car
     await printJob(box.ready.ipp, buildCalibrationPdf(login), login);
   }
   await waitForPricedJobs(box, holders.length);
-  await until(
+  await untilEqual(
     "four devices",
-    async () => (await devicesOf(box)).filter(({ state }) => state === "ready").length === 4 || undefined,
+    async () => (await devicesOf(box)).filter(({ state }) => state === "ready").length,
+    4,
   );
 
   pcscd.present(cards.phone("A1B2C3"), 0, 1);

@@ -1,10 +1,12 @@
 // Tests setting up a new make of card reader on a running box. The box learns the reader's number format from
 // a known card and saves it as a profile. Another reader reuses the profile, which cannot be removed while it
 // is in use.
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { test } from "node:test";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
 import { addPerson } from "../support/box-process.ts";
@@ -35,7 +37,7 @@ test("a network reader's reversed byte order is learned from a known card, whose
   const show = (): void => void socket.write("C3B2A104\r\n");
 
   show();
-  await until(async () => (await state()) === "message", "the card is unknown as it comes");
+  await untilEqualInCluster("the card is unknown as it comes", () => state(), "message");
   const learning = box.quoin("reader", "learn", "office", "hall");
   const ended = learning.then(
     () => true,
@@ -54,7 +56,7 @@ test("a network reader's reversed byte order is learned from a known card, whose
   const { terminals } = await client.call("GET /api/v1/terminals", {});
   assert.equal(terminals[0]?.devices[0]?.profile, "office");
   show();
-  await until(async () => (await state()) === "list", "Zoé is signed in");
+  await untilEqualInCluster("Zoé is signed in", () => state(), "list");
 
   await assert.rejects(
     client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: "office" } }),

@@ -1,5 +1,6 @@
 // Tests a box with a serial card reader: a card opens a terminal session, also after the reader was unplugged
 // and plugged in again.
+
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,7 +9,7 @@ import { Client } from "#cli/client.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { plugInSerialReader } from "#test/fakes/devices/serial-line.ts";
-import { takeDeaths } from "#test/runner/deadline.ts";
+import { takeDeaths, untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   type BoxProcess,
@@ -44,11 +45,11 @@ const device = async (box: BoxProcess): Promise<string | undefined> =>
   (await box.client.call("GET /api/v1/status", {})).devices.find(({ name }) => name === "hall/serial-line")
     ?.state;
 
-const waitForScreenState = (box: BoxProcess, state: string): Promise<true> =>
-  until(`the screen ${state}`, async () => ((await screen(box)) === state ? true : undefined));
+const waitForScreenState = (box: BoxProcess, state: string): Promise<void> =>
+  untilEqual(`the screen ${state}`, () => screen(box), state);
 
-const waitForDeviceState = (box: BoxProcess, state: string): Promise<true> =>
-  until(`the reader ${state}`, async () => ((await device(box)) === state ? true : undefined));
+const waitForDeviceState = (box: BoxProcess, state: string): Promise<void> =>
+  untilEqual(`the reader ${state}`, () => device(box), state);
 
 async function signedInAndOut(box: BoxProcess, present: () => Promise<void>): Promise<void> {
   await present();

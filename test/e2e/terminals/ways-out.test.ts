@@ -1,4 +1,5 @@
 // Tests on a real box that no screen offers a button which would be refused, and that the way out can be pressed.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildDemoPdf } from "#demo/documents.ts";
@@ -6,6 +7,7 @@ import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { startModule } from "#test/fakes/devices/io-module.ts";
 import { needs } from "#test/setup/tools.ts";
 import { printJob, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
@@ -53,7 +55,7 @@ test("over her quota, a pupil is told so beforehand and prints the pages that ar
   await kiosk.press(/Exposé/);
   await kiosk.press(/Dossier/);
   await kiosk.page.getByText(/Il vous reste 2 pages/).waitFor();
-  await kiosk.page.getByRole("button", { name: /Imprimer 1 sur 2.*0,15/ }).waitFor();
+  await waitForAmount(kiosk.page.getByRole("button", { name: /Imprimer 1 sur 2.*0,15/ }));
   await kiosk.shows("3 documents à imprimer", "ways-basket");
   await kiosk.pick(/Exposé/);
   await kiosk.pick(/Dossier/);

@@ -1,13 +1,16 @@
 // Tests printing by a visitor without an account, from the QR code at the printer to paper, with a real box,
 // a real browser and a simulated payment provider. After an hour, no trace of the visit must remain.
+
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, say } from "#words/index.ts";
 import { type TestBox, until } from "../support/box-process.ts";
+import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -76,19 +79,19 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   await page.goto(new URL("/?printer=hall", box.ready.http).href);
   await page.getByRole("link", { name: say("fr", "visit.title") }).click();
   await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
-  await page.getByRole("cell", { name: "0,10" }).first().waitFor();
+  await waitForAmount(page.getByRole("cell", { name: "0,10" }).first());
   await picture("visit-start");
   await accessible();
   await choose(page, pdf("Dossier", 4));
   const total = page.getByRole("status", { name: say("fr", "visit.total") });
   await page.getByRole("button", { name: say("fr", "visit.copies.more") }).click();
-  await total.getByText("0,80").waitFor();
+  await waitForAmount(total.getByText("0,80"));
   await page.getByRole("button", { name: say("fr", "visit.copies.fewer") }).click();
-  await total.getByText("0,40").waitFor();
+  await waitForAmount(total.getByText("0,40"));
   await picture("visit-options");
   await accessible();
   await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
-  await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).waitFor();
+  await waitForAmount(page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }));
   await picture("visit-to-pay");
   await accessible();
 
@@ -127,7 +130,7 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
     "nobody in a list of people",
   );
 
-  await page.getByText(fill("fr", "visit.left", { amount: "0,10 €" })).waitFor();
+  await waitForAmount(page.getByText(fill("fr", "visit.left", { amount: "0,10 €" })));
   await page.getByRole("button", { name: say("fr", "visit.left.keep") }).click();
   await page.getByText(/^\d{4}-\d{4}-\d{4}$/).waitFor();
   await picture("visit-rest");
@@ -138,10 +141,8 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
     (await readdir(box.data, { recursive: true })).filter((name) => name.includes(secret?.id ?? "no job"));
   assert.notDeepEqual(await files(), []);
   await clock.forward(box, 58 * minutes);
-  await until("the visit to be closed", async () =>
-    (await fetchHeldJobs(box)).length === 0 ? true : undefined,
-  );
-  await until("its document to be gone", async () => ((await files()).length === 0 ? true : undefined));
+  await untilEqual("the visit to be closed", async () => (await fetchHeldJobs(box)).length, 0);
+  await untilEqual("its document to be gone", async () => (await files()).length, 0);
   await other.page.reload();
   await other.page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);

@@ -1,4 +1,5 @@
 // Fixture with a box's real API, state and copier service, on a clock that the test advances.
+import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Accounting } from "#accounting.ts";
 import type { CopierName, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
@@ -75,6 +76,12 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
       clock.advance(stepMs);
     }
   }
+  /** Like `passUntil`, but fails as an assertion if `read` still returns another value at the deadline. */
+  const passUntilEqual = <T>(what: string, read: () => T, expected: NoInfer<T>): Promise<void> =>
+    passUntil(what, () => Object.is(read(), expected)).catch((error: unknown) => {
+      if (!(error instanceof DeadlineError)) throw error;
+      assert.equal(read(), expected);
+    });
   /** Advances the clock until the promise settles. */
   async function during<T>(act: Promise<T>): Promise<T> {
     let isOver = false;
@@ -102,6 +109,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
     stoppedPrinters,
     ann,
     passUntil,
+    passUntilEqual,
     during,
     record,
     jobs,
@@ -123,7 +131,8 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
      * it needs review, if any.
      */
     async booked(rows: number): Promise<readonly unknown[]> {
-      await passUntil(`${rows} rows`, () => jobs().length >= rows && record()?.unbooked.length === 0);
+      await passUntil(`${rows} rows`, () => jobs().length >= rows);
+      await passUntilEqual("the unbooked pages", () => record()?.unbooked.length, 0);
       return jobs().map(({ title, impressions, login, charged, review }) => [
         title,
         impressions,

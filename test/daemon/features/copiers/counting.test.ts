@@ -183,7 +183,7 @@ test("a card tapped while a copier's settings are being saved still unlocks it",
 test("a budget pays for copies until the user chooses to pay personally", {
   skip,
 }, async (t) => {
-  const { world, by, ann, copiers, machine, signIn, booked, jobs, passUntil, record } =
+  const { world, by, ann, copiers, machine, signIn, booked, jobs, passUntilEqual, record } =
     await startSnmpCopierBox(t, "kyocera", { profile: "kyocera" });
   const owner = { kind: "department", name: "Lettres" } as const;
   world.must({ name: "change-user", by, user: ann, change: { department: owner.name } });
@@ -194,7 +194,7 @@ test("a budget pays for copies until the user chooses to pay personally", {
   await booked(1);
   session?.payBy("credit");
   assert.equal(copiers.purseOf(terminal, ann), "credit");
-  await passUntil("the choice", () => record()?.visits.at(-1)?.purse === "credit");
+  await passUntilEqual("the choice", () => record()?.visits.at(-1)?.purse, "credit");
   await machine.press({ copy: 3 });
   await booked(2);
   assert.deepEqual(

@@ -20,7 +20,7 @@ const lateMs = 5_000;
 
 async function startPanelBox(t: TestContext, { printer = "", hasStatus = false } = {}) {
   const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as PrinterName }, { hasStatus });
-  const { it, clock, copiers, call, world, passUntil } = place;
+  const { it, clock, copiers, call, world } = place;
   const { deps } = it.box;
   const terminalSessions = new TerminalSessionLog(clock);
   const sessions = new PanelSessions({
@@ -74,7 +74,7 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
   };
   const pagesByOwner = async (): Promise<Record<string, number>> => {
     await pass(60_000, 10_000);
-    await passUntil("the booking", () => place.record()?.unbooked.length === 0);
+    await place.passUntilEqual("the booking", () => place.record()?.unbooked.length, 0);
     const sums: Record<string, number> = {};
     for (const { login, review, impressions } of place.jobs()) {
       const owner = review ?? login ?? "";

@@ -57,7 +57,8 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
   world.must({ name: "set-quota", by, quota: { owner, limits: { pages: 100 }, span: "month", zone: "UTC" } });
   const amounts: number[] = [];
   copiers.visit("hall" as TerminalName, { user: ann, copied: ({ amount }) => void amounts.push(amount) });
-  await passUntil("the visit", () => record()?.visits.length === 1);
+  await passUntil("the visit", () => record()?.visits[0] !== undefined);
+  assert.equal(record()?.visits.length, 1);
   await machine.press({ copy: 2, "copy-a3": 3, "copy-color-a3": 1 });
   const price = 2 * 500 + 3 * 1_000 + 4_000;
   assert.deepEqual(await booked(1), [["copy", 6, "ann", price, undefined]]);

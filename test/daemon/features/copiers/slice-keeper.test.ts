@@ -49,7 +49,8 @@ test("before a release at a cut-off box, its owner's run is booked and a strange
   const bob = it.box.deps.accounting.query({ name: "user-by-login", login: "bob" })?.id ?? assert.fail();
   await place.signIn();
   copiers.panel("hall" as TerminalName)?.press("copy", 2);
-  await place.passUntil("the count", () => place.record()?.unbooked.length === 1, shortStepMs);
+  await place.passUntil("the count", () => place.record()?.unbooked[0] !== undefined, shortStepMs);
+  assert.equal(place.record()?.unbooked.length, 1);
   await copiers.bookBeforeRelease(it.box.hold("Essay", bob).id);
   assert.deepEqual(place.jobs(), []);
   await copiers.bookBeforeRelease(it.box.hold("Letter", place.ann).id);

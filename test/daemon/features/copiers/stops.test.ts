@@ -119,7 +119,8 @@ test("copies being charged while somebody edits the copier's settings are charge
   } as unknown as CopiersParts);
   const visit = copiers.visit("hall" as TerminalName, { user: amelie, copied: () => undefined });
   await passUntil(clock, () => copiers.panel("hall" as TerminalName)?.press("copy", 3) === undefined);
-  await passUntil(clock, () => callCount === 1);
+  await passUntil(clock, () => callCount > 0);
+  assert.equal(callCount, 1);
   copier = { ...copier, title: "Library" };
   changed();
   let turns = 0;

@@ -2,6 +2,7 @@
 // as a payment once, or reported to the administrator as a problem. This holds even if the notification is
 // late, names an unknown payment, arrives after a restore, or reaches an observer (a box that does not vote
 // in the cluster).
+
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,6 +18,7 @@ import type { OnlinePayments } from "#features/payments/online-payments.ts";
 import { keys } from "#state/storage/keys.ts";
 import { until } from "#test/cluster/until.ts";
 import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import {
   amelie,
   by,
@@ -136,11 +138,15 @@ test("a box with outdated data retries a payment provider's refund notification 
     [[{ refused: "changed-meanwhile", with: { kind: "payment", name: payment.order } }], 200_000],
   );
   old = undefined;
-  await until("the booked refund", async () => {
-    shop.wait(60_000);
-    await lagging.workOff();
-    return shop.balance() === 0;
-  });
+  await untilEqual(
+    "the booked refund",
+    async () => {
+      shop.wait(60_000);
+      await lagging.workOff();
+      return shop.balance();
+    },
+    0,
+  );
 });
 
 test("polling finds a chargeback on day 110 without any notification, even if the box was off", async (t) => {
@@ -209,15 +215,19 @@ test("a refund that cannot be verified raises a warning until the payment provid
     payment.refunded = cents;
     shop.stripe.away = true;
     await shop.boxes[0].receive(contract, toNotification(shop.event(payment, "charge.refunded")));
-    await until("a finding", () => shop.findings()[0]?.[0] === "unconfirmed");
+    await untilEqual("a finding", () => shop.findings()[0]?.[0], "unconfirmed");
   };
   await refundWhileAway(500);
   shop.stripe.away = false;
-  await until("the next try", async () => {
-    shop.wait(60_000);
-    await shop.boxes[0].workOff();
-    return shop.findings().length === 0;
-  });
+  await untilEqual(
+    "the next try",
+    async () => {
+      shop.wait(60_000);
+      await shop.boxes[0].workOff();
+      return shop.findings().length;
+    },
+    0,
+  );
   assert.equal(shop.balance(), 150_000);
   await refundWhileAway(900);
   shop.box.world.must({ name: "remove-payment-contract", by, contract });

@@ -1,5 +1,6 @@
 // Tests online payments from checkout to credit, with simulated providers whose notifications are signed,
 // repeated, reordered, false or missing.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SentNotification } from "#demo/payments/provider-server.ts";
@@ -8,9 +9,9 @@ import type { PaymentId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { Fault } from "#runtime/faults.ts";
-import { until } from "#test/cluster/until.ts";
 import { payfipClient, startPayfip } from "#test/fakes/payments/payfip-server.ts";
 import { payzenPassword, payzenShop, startPayzen } from "#test/fakes/payments/payzen-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import {
   amelie,
   contract,
@@ -75,10 +76,14 @@ test("a payment notified while the box was offline is credited after it reconnec
   payment.end = "paid";
   it.box.failNext = new Fault("store-unavailable", "nobody decides", { retry: "later" });
   assert.equal(await it.boxes[0].receive(contract, toNotification(stripe.event(payment))), "heard");
-  await until("the credit", async () => {
-    await it.boxes[0].workOff();
-    return it.balance() === 50_000;
-  });
+  await untilEqual(
+    "the credit",
+    async () => {
+      await it.boxes[0].workOff();
+      return it.balance();
+    },
+    50_000,
+  );
   assert.equal(it.box.failNext, undefined, "the first try failed");
 });
 

@@ -1,4 +1,5 @@
 // Fixture for online payments: boxes that share one state and one contract with a simulated provider.
+
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,11 +14,11 @@ import { isRefusal } from "#domain/refusal.ts";
 import { OnlinePayments } from "#features/payments/online-payments.ts";
 import type { PaymentNotification } from "#features/payments/provider-interface.ts";
 import { systemClock } from "#runtime/clock.ts";
-import { until } from "#test/cluster/until.ts";
 import { fakePaymentBooks, rowsOfCommand } from "#test/fakes/api/api-books.ts";
 import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
 import { testStart } from "#test/fakes/clock.ts";
 import { testHttpClient } from "#test/fakes/http-client.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 export const by = { kind: "operator", name: "cli" } as const;
 export const amelie = "u-amelie" as UserId;
@@ -103,12 +104,16 @@ export async function createPaymentFixture(
       return begun.page;
     },
     waitForNotifications: () =>
-      until("all notifications to be worked off", async () => {
-        const names = ["box-1", "box-2"].map((name) =>
-          readdir(join(folder, name, "payments")).catch(() => []),
-        );
-        return (await Promise.all(names)).flat().length === 0;
-      }),
+      untilEqual(
+        "all notifications to be worked off",
+        async () => {
+          const names = ["box-1", "box-2"].map((name) =>
+            readdir(join(folder, name, "payments")).catch(() => []),
+          );
+          return (await Promise.all(names)).flat().length;
+        },
+        0,
+      ),
     wait: (ms) => {
       now += ms;
     },

@@ -1,6 +1,7 @@
 // Tests online payments started at an observer (a box that does not vote in the cluster). The observer passes
 // the work to a voting box, which creates the checkout, verifies the provider's notification, and queries the
 // provider.
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,11 +14,11 @@ import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { OnlinePayments } from "#features/payments/online-payments.ts";
 import { forwardPaymentsToVoters, servePayments } from "#features/payments/remote-payments.ts";
-import { until } from "#test/cluster/until.ts";
 import { fakePaymentBooks } from "#test/fakes/api/api-books.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { testHttpClient } from "#test/fakes/http-client.ts";
 import { answerQueries, partial } from "#test/fakes/partial.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const amelie = "u-amelie" as UserId;
@@ -110,8 +111,12 @@ test("a non-voting box holds no payment secrets, and has a voting box start and 
   const balance = (): number => accounting.query({ name: "user-credit", user: amelie })?.balance ?? 0;
   assert.equal(balance(), 0);
   isLinked = true;
-  await until("the voter to credit what the observer kept", async () => {
-    await observer.workOff();
-    return balance() === 100_000;
-  });
+  await untilEqual(
+    "the voter to credit what the observer kept",
+    async () => {
+      await observer.workOff();
+      return balance();
+    },
+    100_000,
+  );
 });

@@ -1,4 +1,5 @@
 // Tests online payments, refunds and pay-outs over HTTP, as pages and providers use them.
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { until } from "#test/cluster/until.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { payfipClient, startPayfip } from "#test/fakes/payments/payfip-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 const cards = "/api/v1/payment-contracts/cards";
 
@@ -65,9 +67,10 @@ test("a payment provider account is set up, tested and opened to users without e
     400,
   );
   assert.equal(await deliverNotification(notified, stripe.event(payment)), 200);
-  await until(
+  await untilEqual(
     "the credit comes",
-    async () => (await requestApi(amelie, "GET", "/api/v1/me")).json.balance === 100_000,
+    async () => (await requestApi(amelie, "GET", "/api/v1/me")).json.balance,
+    100_000,
   );
   const { payments } = (await requestApi(amelie, "GET", "/api/v1/me/payments")).json;
   assert.deepEqual([payments[0].state, payments[0].receipt], ["paid", `payment.${payments[0].id}/0`]);
@@ -268,7 +271,7 @@ test("an online payment that the box has no record of shows a warning until an a
   );
   const listFindings = async () =>
     (await requestApi(it.socket, "GET", "/api/v1/payment-findings")).json.findings;
-  await until("a finding", async () => (await listFindings()).length === 1);
+  await untilEqual("a finding", async () => (await listFindings()).length, 1);
   const [finding] = await listFindings();
   assert.partialDeepStrictEqual(finding, {
     kind: "unknown",

@@ -1,5 +1,6 @@
 // Tests scans that are interrupted or stopped, or whose charge cannot be recorded yet. No scan stays in
 // progress for ever, and no scanned document is lost.
+
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { BlockList } from "node:net";
@@ -19,6 +20,7 @@ import { systemRandom } from "#runtime/random.ts";
 import { until } from "#test/e2e/support/box-process.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 const scanner = "copier" as ScannerName;
@@ -123,10 +125,8 @@ test("a scan that cannot be charged now is charged later, even if its owner dele
   } as unknown as ScanBookingsParts);
   for (const waiting of [2, 0, 0]) {
     clock.advance(30_000);
-    await until(
-      "the bookings",
-      async () => (booked.length >= 4 - waiting && store.unbooked().length === waiting) || undefined,
-    );
+    await until("the bookings", () => booked.length >= 4 - waiting || undefined);
+    await untilEqual("the unbooked scans", () => store.unbooked().length, waiting);
   }
   assert.deepEqual(booked.toSorted(), [kept.id, deleted.id, kept.id, deleted.id].toSorted());
   // The deleted scan's record leaves the disk at the end of the run, which closing waits for.

@@ -1,4 +1,5 @@
 // Tests delivery to a real WebDAV server and to other mail addresses, and the lists by which a site allows them.
+
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -21,6 +22,7 @@ import { Guard } from "#runtime/outgoing/address-guard.ts";
 import { createHttpClient } from "#runtime/outgoing/http-client.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { startWebdavServer } from "#test/fakes/webdav-server.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
@@ -104,7 +106,7 @@ test("a scan mailed to somebody else names its sender, stays in their list, and 
   site.scanning = { ...site.scanning, recipients: ["town.example"] };
   for (let count = 1; count <= maxScanRecipients; count++) {
     assert.ok(await isTaken());
-    await until(() => site.store.get(scan.id)?.sentTo?.length === count);
+    await untilEqual("the scan's recipients", () => site.store.get(scan.id)?.sentTo?.length, count);
   }
   assert.ok(!(await isTaken()));
   const [first] = site.mails;

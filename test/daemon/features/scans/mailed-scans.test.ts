@@ -1,4 +1,5 @@
 // Tests scans that come by mail: late, for colleagues, and in parts.
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
@@ -12,6 +13,7 @@ import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { readMailSplit } from "#runtime/mail/received/split-mails.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, until } from "./scan-fixture.ts";
 
 const attach = (file: Uint8Array): string =>
@@ -37,10 +39,14 @@ async function signInAmelie(t: TestContext) {
   };
   const waitOutParts = async (): Promise<void> => {
     clock.advance(6 * hourMs);
-    await until(() => {
-      clock.advance(minuteMs);
-      return site.store.listParts().length === 0;
-    });
+    await untilEqual(
+      "the parts that wait",
+      () => {
+        clock.advance(minuteMs);
+        return site.store.listParts().length;
+      },
+      0,
+    );
   };
   return { site, clock, signOut: leave, restartForHugo, waitOutParts };
 }
@@ -114,7 +120,7 @@ test("a scan to somebody else, sent in the name of whoever is still signed in, r
   const { site } = await signInAmelie(t);
   const head = `From: ${amelie}@school.example\r\nTo: ${hugo}@school.example\r\nSubject: Passport`;
   await site.post(mailOf(head, scannedPage(1)));
-  await until(() => site.store.unbooked().length === 1);
+  await untilEqual("the unbooked scans", () => site.store.unbooked().length, 1);
   assert.deepEqual([site.scans.of(amelie).length, site.scans.of(hugo).length], [0, 1]);
   assert.deepEqual(site.store.unbooked().map(makerOf), [undefined]);
 });
@@ -125,7 +131,7 @@ test("if one scan in a mail exceeds the storage space, none is kept, so that the
   assert.equal(await site.post(mailOf("Subject: Scan", large, large, large)), "later");
   assert.deepEqual([site.scans.all(), site.store.unbooked()], [[], []]);
   assert.equal(await site.post(mailOf("Subject: Scan", large, large)), "done");
-  await until(() => site.store.unbooked().length === 2);
+  await untilEqual("the unbooked scans", () => site.store.unbooked().length, 2);
 });
 
 test("parts that come out of order, twice and across a restart are one scan of their maker", async (t) => {

@@ -1,4 +1,5 @@
 // Tests that a scan is never lost or held for ever by its recognition, whatever the recognition process does.
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
@@ -10,6 +11,7 @@ import { isRefusal } from "#domain/refusal.ts";
 import type { Recognizer } from "#features/scans/recognition/recognition-process.ts";
 import type { IncomingScan, ScansParts } from "#features/scans/scans.ts";
 import { type Clock, systemClock } from "#runtime/clock.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { amelie, createScanFixture, marker, pdf, scanner, until } from "./scan-fixture.ts";
 
 const searchable = Buffer.concat([pdf, Buffer.from("with text")]);
@@ -84,7 +86,7 @@ for (const [stops, expected] of [
     await take();
     let { scans } = site;
     for (let stop = 1; stop <= stops; stop++) {
-      await until(() => starts === stop);
+      await untilEqual("the starts of the recognition", () => starts, stop);
       await scans.close();
       assert.equal(site.mails.length, 0);
       scans = await site.again();

@@ -1,11 +1,13 @@
 // Tests that scans are kept by the calendar, and that a step of the clock deletes none.
+
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { dayMs } from "#domain/time-units.ts";
 import { type Clock, systemClock } from "#runtime/clock.ts";
 import { ManualClock, testStart } from "#test/fakes/clock.ts";
-import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
+import { amelie, createScanFixture, pdf, scanner } from "./scan-fixture.ts";
 
 test("a stored scan is deleted after fourteen days, but not because the box's clock jumps ahead", async (t) => {
   const steady = new ManualClock();
@@ -39,7 +41,7 @@ test("a scan that could not be delivered to the cloud is kept for ninety days", 
   const fixture = await createScanFixture(t, { ...systemClock, now: () => testStart + days * dayMs });
   fixture.time.state = "network";
   await fixture.scans.take({ scanner, owner: amelie, to: "cloud", document: Readable.from([pdf]) });
-  await until(() => fixture.store.list()[0]?.problem === "cloud-off");
+  await untilEqual("the scan's problem", () => fixture.store.list()[0]?.problem, "cloud-off");
   await fixture.scans.close();
   const counts: number[] = [];
   for (days of [15, 91]) {

@@ -1,4 +1,5 @@
 // Tests who owns a scan, where it is delivered, and that it is encrypted on disk meanwhile.
+
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { mkdir, readdir, readFile } from "node:fs/promises";
@@ -17,6 +18,7 @@ import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
 import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import { type FileServer, startFileServer } from "#test/fakes/smbd.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   amelie,
@@ -55,7 +57,7 @@ test("a scan belongs to the user signed in at the scanner, and is stored encrypt
   visits.begin(hall, amelie);
   const scan = await take(scans);
   assert.equal(scan.owner, amelie);
-  await until(() => scans.of(amelie)[0]?.pages === 1);
+  await untilEqual("the scan's pages", () => scans.of(amelie)[0]?.pages, 1);
   await assertEncryptedOnDisk(directory);
   const after = await again();
   assert.equal(await documentOf(after, scan), pdf.toString());
@@ -105,10 +107,14 @@ test("a scan made at a terminal waits for its owner to confirm, but is sent anyw
   };
   const ready = async (sheets: number): Promise<void> => {
     start(sheets);
-    await until(() => terminal.of(hall, amelie)?.state === "ready");
+    await untilEqual("the scan's state", () => terminal.of(hall, amelie)?.state, "ready");
   };
   const sent = (count: number) =>
-    until(() => made.store.list().filter(({ arrived }) => arrived).length === count);
+    untilEqual(
+      "the scans that arrived",
+      () => made.store.list().filter(({ arrived }) => arrived).length,
+      count,
+    );
 
   let leave = visits.begin(hall, amelie);
   await ready(1);
@@ -156,12 +162,12 @@ test("scans of an erased person are deleted, with their names", async (t) => {
   const { scans, visits, directory, again } = await createScanFixture(t);
   visits.begin(hall, hugo);
   await take(scans);
-  await until(() => scans.of(hugo)[0]?.pages === 1);
+  await untilEqual("the scan's pages", () => scans.of(hugo)[0]?.pages, 1);
   const before = people.get(hugo) as NonNullable<ReturnType<typeof people.get>>;
   people.set(hugo, { ...before, erasedAt: 1 } as typeof before);
   t.after(() => people.set(hugo, before));
   const after = await again();
-  await until(() => after.all().length === 0);
+  await untilEqual("the scans that are left", () => after.all().length, 0);
   await after.close();
   assert.deepEqual(await readdir(directory), []);
 });
@@ -209,7 +215,7 @@ test("a user without any scan permission is offered no destination, and their sc
   made.rights = { guests: { all: { "scan-mail": false, "scan-efile": false, "scan-file": false } } };
   made.visits.begin(hall, hugo);
   await take(made.scans);
-  await until(() => made.scans.of(hugo)[0]?.problem === "right-missing");
+  await untilEqual("the scan's problem", () => made.scans.of(hugo)[0]?.problem, "right-missing");
   assert.deepEqual([made.scans.targets(hugo), made.scans.targets(amelie)], [[], ["portal", "mail"]]);
 });
 
@@ -219,7 +225,7 @@ test("a truncated scan is kept with a warning and not delivered automatically", 
   made.scanning = { ...made.scanning, to: "mail" };
   const scan = await take(made.scans, pdf.subarray(0, 20));
   assert.equal(scan.isCut, true);
-  await until(() => made.scans.of(amelie)[0]?.to === "mail");
+  await untilEqual("the scan's destination", () => made.scans.of(amelie)[0]?.to, "mail");
   assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined);
   assert.deepEqual(made.store.unbooked(), []);
   // The owner has the incomplete scan mailed anyway.
@@ -317,7 +323,7 @@ test("scans go to each user's home folder, and a file server outage delays only 
     await made.scans.assign((await take(made.scans)).id, user);
   };
   await scanAs(hugo);
-  await until(() => made.scans.of(hugo)[0]?.problem === "folder-away");
+  await untilEqual("the scan's problem", () => made.scans.of(hugo)[0]?.problem, "folder-away");
   await scanAs(amelie);
   await until(() => made.scans.of(amelie)[0]?.arrived !== undefined);
   assert.deepEqual(await readdir(home), ["Scan.pdf"]);
@@ -328,7 +334,7 @@ test("a scan deleted before it is charged stays in the list of scans to charge, 
   const { scans, visits, store } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const { id } = await take(scans);
-  await until(() => scans.of(amelie)[0]?.pages === 1);
+  await untilEqual("the scan's pages", () => scans.of(amelie)[0]?.pages, 1);
   await store.change(id, { isFromTerminal: true, problem: "right-missing" });
   await store.remove(id);
   const [kept] = store.unbooked();

@@ -1,5 +1,6 @@
 // Tests the self-test that a newly updated system runs, with the real inspectors and converters and with
 // broken ones.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { startTrialSelfTest } from "#features/updates/trial-self-test.ts";
@@ -11,6 +12,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { createTestConversion } from "#test/daemon/printing/documents/convert/conversion-fixture.ts";
 import { until } from "#test/e2e/support/box-process.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const log = createLog({ level: "error" });
@@ -62,10 +64,10 @@ test("the box runs its self-test by itself only during a software update's trial
   assert.equal(await startTrialSelfTest({ updates: updateIs("installed"), selfTest: run, log })(), undefined);
   assert.equal(runs, 0);
   const look = startTrialSelfTest({ updates: updateIs("trying"), selfTest: run, log });
-  await until("the first run", async () => (runs === 1 ? true : undefined));
+  await untilEqual("the first run", () => runs, 1);
   assert.equal(await look(), "failed");
   isBroken = false;
-  await until("a run that passes", async () => ((await look()) === "passed" ? true : undefined));
+  await untilEqual("a run that passes", () => look(), "passed");
   const before = runs;
   await look();
   assert.equal(runs, before);

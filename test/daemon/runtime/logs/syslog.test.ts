@@ -1,5 +1,6 @@
 // Tests forwarding the log to a syslog server: Debian's rsyslogd parses it, buffering is bounded while the
 // server is down, and the console can test it.
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,6 +24,7 @@ import {
 import { until } from "#test/e2e/support/box-process.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { freePort } from "#test/fakes/free-port.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs, toolPath } from "#test/setup/tools.ts";
 
 const boxName = (): string => "hall";
@@ -89,10 +91,7 @@ test("rsyslogd receives the log over UDP and TCP, and the connection test notice
   );
   await stop();
   assert.equal((await trySending(`tcp://${at}`)).code, "unreachable");
-  await until(
-    "the refusal of UDP",
-    async () => (await trySending(`udp://${at}`)).code === "unreachable" || undefined,
-  );
+  await untilEqual("the refusal of UDP", async () => (await trySending(`udp://${at}`)).code, "unreachable");
 });
 
 test("while the syslog server is down the newest lines are buffered, and dropped ones are counted", async (t) => {
@@ -115,7 +114,7 @@ test("while the syslog server is down the newest lines are buffered, and dropped
   const log = createLog({ level: "info", sink: syslog });
   const first = await until("the connection", async () => sockets[0]);
   await once(first.end(), "close");
-  await until("the pause before the next try", async () => clock.waiting === 2 || undefined);
+  await untilEqual("the pause before the next try", () => clock.waiting, 2);
   for (let n = 1; n <= maxQueuedLogLines + 7; n++) log.info("counted", { n });
   clock.advance(syslogRetryMs);
   await until("the last line", async () => received.includes(`"n":${maxQueuedLogLines + 7},`) || undefined);

@@ -1,7 +1,9 @@
 // Helpers for the tests in which a box is switched off for a long time and then comes back.
+
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { money } from "#domain/money/money.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { addPerson, type TestBox } from "../box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "../boxes.ts";
 import { fetchUser } from "../hall.ts";
@@ -67,9 +69,10 @@ export async function waitUntilBack(boxes: Boxes, i: number, balance: number): P
     ({ linked, boxes: all }) => linked && all.some(({ here, undrained }) => here && undrained === 0),
     "it is back",
   );
-  await until(
-    async () => (await fetchUser(boxes.at(i))).balance === balance,
+  await untilEqualInCluster(
     `box ${i + 1} shows ${balance}`,
+    async () => (await fetchUser(boxes.at(i))).balance,
+    balance,
   );
 }
 

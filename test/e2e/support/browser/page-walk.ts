@@ -42,7 +42,7 @@ export function watchRequests(page: Page) {
       const [before, wasIdle] = [count, pending.size === 0];
       await systemClock.sleep(quietMs);
       await page.evaluate("new Promise(requestAnimationFrame)");
-      return (wasIdle && count === before) || undefined;
+      return (wasIdle && count <= before) || undefined;
     });
   return { forbidden, settle };
 }

@@ -1,5 +1,6 @@
 // Tests a budget and offered pages at three real voting boxes, through a cut, a kill and a jam, and the month's
 // statement afterwards.
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,6 +15,7 @@ import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { pagesPdf } from "#test/fixtures/pdf-documents.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const options = { skip: needs("etcd", "faketime"), timeout: 900_000 };
@@ -52,9 +54,10 @@ async function furnishSchool(site: Site): Promise<void> {
   await box.quoin("budget", "set", letters, "--pays");
   await box.quoin("budget", "allocate", letters, "5.00", "--reason", "what is left");
   for (const at of boxes)
-    await until(
-      async () => (await site.running(at).quoin("budget", "show", letters))["balance"] === 50_000,
+    await untilEqualInCluster(
       "every box knows the budget",
+      async () => (await site.running(at).quoin("budget", "show", letters))["balance"],
+      50_000,
     );
 }
 
@@ -118,7 +121,7 @@ const waitForLentPages = (site: Site): Promise<unknown> =>
 async function stopAtJam(site: Site, job: SentJob): Promise<void> {
   site.printer.jam(1);
   assert.equal(await releaseJob(site, job), "done");
-  await until(async () => countSides(site, job.title) === 1, "the jam");
+  await untilEqualInCluster("the jam", () => countSides(site, job.title), 1);
   await site.sendWithRetries(job.at, "POST", `jobs/${job.id}/stop`);
   await waitUntilIdle(site);
   site.printer.resume();
@@ -128,7 +131,7 @@ async function stopAtJam(site: Site, job: SentJob): Promise<void> {
 async function killWhilePrinting(site: Site, job: SentJob): Promise<void> {
   site.printer.jam(2);
   assert.equal(await releaseJob(site, job), "done");
-  await until(async () => countSides(site, job.title) === 2, "half of the job");
+  await untilEqualInCluster("half of the job", () => countSides(site, job.title), 2);
   await site.kill(job.at, "etcd");
   site.printer.resume();
   await site.restart(job.at);

@@ -1,4 +1,5 @@
 // Tests a copier's panel at an observer of a real cluster, with OpenLDAP's clients and snmpd as the copier.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { systemClock } from "#runtime/clock.ts";
@@ -15,6 +16,7 @@ import { startEsclScanner } from "#test/fakes/copiers/escl-scanner.ts";
 import { scannedPage } from "#test/fakes/copiers/scanned-page.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const options = { skip: needs("etcd", "ldapsearch", "snmpd"), timeout: 900_000 };
@@ -78,7 +80,11 @@ async function holdJob({ site, voter }: School, login: Login): Promise<void> {
     async () => (await fetchHeldJobs(observer)).some(({ title, price }) => title === login && price),
     "the observer lists the job",
   );
-  await until(async () => (await fetchUser(observer, login)).spendable === 0, "the credit is set aside");
+  await untilEqualInCluster(
+    "the credit is set aside",
+    async () => (await fetchUser(observer, login)).spendable,
+    0,
+  );
 }
 
 /** Also waits until no page can be the last person's. */
@@ -104,10 +110,14 @@ const blockCard = ({ voter }: School, login: Login): Promise<unknown> =>
   });
 
 async function waitUntilUnknown({ panel }: School, login: Login): Promise<void> {
-  await until(async () => {
-    const { code, output } = await panel.showCard(cards[login]);
-    return code === 0 && output === "";
-  }, "the card is unknown at the panel");
+  await untilEqualInCluster(
+    "the card is unknown at the panel",
+    async () => {
+      const { code, output } = await panel.showCard(cards[login]);
+      return { code, output };
+    },
+    { code: 0, output: "" },
+  );
 }
 
 /** Amélie scans at the voter's terminal. Returns what its screen shows at the end. */
@@ -132,7 +142,11 @@ async function copyWhileCutOff(school: School): Promise<void> {
   await blockCard(school, "emma");
   await signIn(school, "emma");
   await copier.press({ copy: 20 });
-  await until(async () => (await school.panel.showCard(cards.emma)).code === 49, "her allowance is spent");
+  await untilEqualInCluster(
+    "her allowance is spent",
+    async () => (await school.panel.showCard(cards.emma)).code,
+    49,
+  );
   await site.kill(1);
   await site.restart(1);
   school.panel = (await connectPanel(site.running(1), secret)).panel;

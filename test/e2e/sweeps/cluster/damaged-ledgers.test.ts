@@ -1,4 +1,5 @@
 // A main box and an ordinary one, with real etcd, whose ledgers are lost and whose disks fill up.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFileSync, rmSync, writeFileSync } from "node:fs";
@@ -17,7 +18,8 @@ import {
   readLedgerStatus,
 } from "#test/e2e/support/ledger-damage.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
-import { Site, until } from "#test/rig/site.ts";
+import { Site } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("a lost ledger is repaired from the other box, unless both are damaged alike", {
@@ -52,9 +54,10 @@ test("a lost ledger is repaired from the other box, unless both are damaged alik
       await changeRow(site, at, "first");
     }
     await Promise.all([site.restart(main), site.restart(annex)]);
-    await until(
-      async () => (await readLedgerStatus(site, main)).repair === "impossible",
+    await untilEqualInCluster(
       "the repair is given up",
+      async () => (await readLedgerStatus(site, main)).repair,
+      "impossible",
     );
     assert.match((await listLedgerRemedies(site, main)).join("|"), /No other box has a sound copy/);
     assert.deepEqual(listSetAside(site, main), setAside);

@@ -1,9 +1,11 @@
 // Tests the page of devices at a voter, with the payment devices plugged into an observer.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
+import { waitForAmount } from "#test/e2e/support/browser/amounts.ts";
 import {
   openBrowser,
   openWindow,
@@ -88,7 +90,7 @@ test("a voter's console installs and tries the devices of another box, and still
   await annex.getByRole("button", { name: "Installer ici" }).first().click();
   await drawer.getByRole("button", { name: "Essayer avec une pièce" }).click();
   await until(async () => machine.insert(100), "the slot to open");
-  await drawer.getByText(/Inséré\s: 1,00\s€\. Rendu\s: 1,00/).waitFor();
+  await waitForAmount(drawer.getByText(/Inséré\s: 1,00\s€\. Rendu\s: 1,00/));
   await picture("devices-coin-trial");
   await drawer.getByRole("link", { name: "Voir le terminal" }).click();
   await drawer.getByRole("button", { name: "Lier un écran" }).click();

@@ -1,5 +1,6 @@
 // Tests that the passwords which the second release kept in plain text are encrypted after an upgrade. The release
 // itself writes the data directory.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -11,12 +12,13 @@ import { promisify } from "node:util";
 import { CertificateFiles } from "#features/network/index.ts";
 import { readOwnSettings } from "#settings/settings-file.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
-import { type BoxProcess, newDirectory, removeDirectory, until } from "#test/e2e/support/box-process.ts";
+import { type BoxProcess, newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 import { addAdministrator } from "#test/e2e/support/browser/console.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
 import { restartBoxProcess } from "#test/e2e/support/hall.ts";
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const run = promisify(execFile);
@@ -98,14 +100,16 @@ test("an upgraded box allows rollback for ten minutes, and then encrypts all sto
   await box.stop();
 
   box = await restartBoxProcess(t, data, current);
-  await until("the new features to begin", async () => {
-    await clock.forward(box, 4 * 60);
-    return (await fetchLevel(box)) === ownFeatureLevel || undefined;
-  });
-  await clock.forward(box, 60);
-  await until("the sealing", async () => listPlainFiles(data).length === 0 || undefined, 30_000).catch(
-    () => undefined,
+  await untilEqual(
+    "the new features to begin",
+    async () => {
+      await clock.forward(box, 4 * 60);
+      return await fetchLevel(box);
+    },
+    ownFeatureLevel,
   );
+  await clock.forward(box, 60);
+  await untilEqual("the sealing", () => listPlainFiles(data).length, 0, 30_000).catch(() => undefined);
   await box.stop();
   assert.deepEqual(listPlainFiles(data), []);
   for (const folder of [data, join(data, "replaced-1")]) {

@@ -1,4 +1,5 @@
 // Tests the limits on failed attempts at a real box that is cut off from its cluster, and after it reconnects.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
@@ -16,6 +17,7 @@ import {
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const options = { skip: needs("etcd", "faketime"), timeout: 480_000 };
@@ -38,7 +40,7 @@ async function startSite(t: TestContext) {
     await voter.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin } });
     await voter.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   }
-  await until(async () => (await new ApiBrowser(site.running(1)).signIn("chloe")) === "done", "all arrive");
+  await untilEqualInCluster("all arrive", () => new ApiBrowser(site.running(1)).signIn("chloe"), "done");
   return { site, voter, clock };
 }
 
@@ -96,7 +98,7 @@ test(
     assert.deepEqual(await listLocks(box), ["login chloe", "pin bruno"], "the same unknown card counts once");
     await leaveTerminal(box);
     await releaseWithCard(box);
-    await until(async () => site.printer.paper.length === 3, "Amélie's job comes out");
+    await untilEqualInCluster("Amélie's job comes out", () => site.printer.paper.length, 3);
 
     await leaveTerminal(box);
     for (let n = 1; n < 20; n++) await tapCard(box, `DEAD${100 + n}`);
@@ -120,7 +122,7 @@ test(
     assert.equal(await new ApiBrowser(voter).signIn("chloe"), "locked");
     for (const path of ["locks/reader/hall", "users/chloe/locks", "users/bruno/locks"])
       await site.sendWithRetries(0, "DELETE", path);
-    await until(async () => (await listLocks(box)).length === 0, "the box sees the locks lifted");
+    await untilEqualInCluster("the box sees the locks lifted", async () => (await listLocks(box)).length, 0);
     assert.match(await typePin(box, "B0B0B0", pin), /bruno/);
   },
 );
@@ -139,7 +141,7 @@ test(
     assert.deepEqual(await listLocks(box), ["pin chloe"]);
 
     await clock.forward(voter, 20 * 60);
-    await until(async () => (await listLocks(box)).length === 0, "the lock ends by itself");
+    await untilEqualInCluster("the lock ends by itself", async () => (await listLocks(box)).length, 0);
     await guessPassword(voter, "amelie", 5);
     await guessPassword(voter, "bruno", 5);
     await guessPassword(box, "chloe", 3);

@@ -1,5 +1,6 @@
 // Tests finishing a job elsewhere with real boxes that are killed and cut off, and with a printer that does not
 // confirm the cancellation.
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
@@ -19,6 +20,7 @@ import {
   waitForScreen,
 } from "#test/e2e/support/hall.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const timeout = 480_000;
@@ -59,7 +61,7 @@ test("the pages left after a jam can be printed from either box of a cluster, ev
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   await boxes.at(1).quoin("job", "continue", job, "--printer", "hall", "--no-wait");
-  await until(async () => hall.paper.length === 7, "the rest during the cut");
+  await untilEqualInCluster("the rest during the cut", () => hall.paper.length, 7);
   await boxes.restart(0);
   await until(() => waitForEndedJobs(boxes.at(0), 8), "the journal is booked");
   assert.deepEqual(pagesOn(hall), [2, 3, 4, 3, 3, 4, 5]);
@@ -85,13 +87,13 @@ test("a jammed job can be finished despite crashes during the jam, the wait and 
   await killAndRestart();
   hall.jam(4);
   await finish("hall");
-  await until(async () => hall.paper.length === 7, "a jam in the second batch");
+  await untilEqualInCluster("a jam in the second batch", () => hall.paper.length, 7);
   await killAndRestart();
   await box.quoin("job", "stop", job.concat("-rest1"));
   await waitForEndedJobs(box, 2);
   hall.jam(0);
   await finish("hall");
-  await until(async () => hall.jobs.at(-1)?.state === "processing-stopped", "a jam in the first batch");
+  await untilEqualInCluster("a jam in the first batch", () => hall.jobs.at(-1)?.state, "processing-stopped");
   await killAndRestart();
   hall.resume();
   await waitForEndedJobs(box, 3);

@@ -1,4 +1,5 @@
 // Tests passkeys in clusters of real boxes: at boxes that are cut off, and during an upgrade.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
@@ -7,8 +8,9 @@ import { addAdministrator } from "#test/e2e/support/browser/console.ts";
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
-import { Site, until } from "#test/rig/site.ts";
+import { Site } from "#test/rig/site.ts";
 import { boxProgram } from "#test/runner/box-program.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const settings = "version: 1\nnames: [localhost]\n";
@@ -27,7 +29,7 @@ test("offline boxes accept a passkey response once, and cannot register new pass
   const { key } = await home.addPasskey();
   let counter = 0;
   for (const i of [2, 3]) {
-    await until(async () => (await browserAt(i).signIn("odile")) === "second-factor-needed", "it arrives");
+    await untilEqualInCluster("it arrives", () => browserAt(i).signIn("odile"), "second-factor-needed");
     assert.equal(await browserAt(i).signInWithPasskey("odile", key, ++counter), "done");
   }
 
@@ -66,7 +68,7 @@ test("passkeys cannot be registered until every box is upgraded", {
   await addAdministrator(site.running(0));
   const signIn = async (i: number): Promise<ApiBrowser> => {
     const browser = new ApiBrowser(site.running(i));
-    await until(async () => (await browser.signIn("odile")) === "done", "her password signs her in");
+    await untilEqualInCluster("her password signs her in", () => browser.signIn("odile"), "done");
     return browser;
   };
   for (const i of [1, 0]) {
@@ -79,10 +81,14 @@ test("passkeys cannot be registered until every box is upgraded", {
     assert.equal(outcomeOf(await browser.send("POST", "me/passkeys/challenge")), "upgrade-under-way");
   }
 
-  await until(async () => {
-    await forward(site.running(0), 4 * 60);
-    return (await site.view(1))?.level === ownFeatureLevel;
-  }, "the new features begin");
+  await untilEqualInCluster(
+    "the new features begin",
+    async () => {
+      await forward(site.running(0), 4 * 60);
+      return (await site.view(1))?.level;
+    },
+    ownFeatureLevel,
+  );
   await site.reconnect();
   const { key } = await (await signIn(1)).addPasskey();
   for (const i of [0, 1])

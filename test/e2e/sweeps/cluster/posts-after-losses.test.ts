@@ -1,4 +1,5 @@
 // Replaces a running box that has waiting jobs, and a voter after two of three were lost.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
@@ -7,6 +8,7 @@ import { furnishBox, printJob } from "#test/e2e/support/box-process.ts";
 import { type Boxes, controlBoxes, formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { fetchHeldJobs, fetchUser, releaseWithRetries } from "#test/e2e/support/hall.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 async function replace(boxes: Boxes, name: string, by: number, voters: number): Promise<void> {
@@ -36,12 +38,16 @@ test("a second copy outlives a replaced box, and a box that leaves keeps no secr
   await first.quoin("settings", "set", "mail.password=sending-secret");
   await formCluster(controlBoxes(boxes.all.slice(0, 2)), 1);
   await printJob(boxes.at(1).ready.ipp, buildCalibrationPdf("Kept twice"));
-  await until(async () => (await fetchHeldJobs(first))[0]?.copyOn === "box1", "a second copy");
+  await untilEqualInCluster("a second copy", async () => (await fetchHeldJobs(first))[0]?.copyOn, "box1");
 
   await replace(boxes, "box2", 2, 1);
   const last = boxes.at(2);
   await releaseWithRetries(last);
-  await until(async () => (await fetchUser(first)).balance === 47_000, "the copy is printed and charged");
+  await untilEqualInCluster(
+    "the copy is printed and charged",
+    async () => (await fetchUser(first)).balance,
+    47_000,
+  );
   assert.equal(printer.jobs.length, 1);
 
   assert.match((await readOwnSettings(last.data)).text ?? "", /sending-secret/);

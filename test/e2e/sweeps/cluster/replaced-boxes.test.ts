@@ -1,5 +1,6 @@
 // Destroys and replaces each of three voters in turn, with a power cut in the middle, and compares what the
 // consoles show before and after. Also replaces voters that are still running.
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { watch } from "node:fs/promises";
@@ -13,6 +14,7 @@ import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.
 import { type Boxes, controlBoxes, formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { exportConsole } from "#test/e2e/support/browser/console-export.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 /** These never end, or search the network. */
@@ -184,10 +186,14 @@ for (const [voters, leads] of [
       "it was replaced",
     );
     assert.equal(existsSync(join(boxes.at(old).data, "cluster/ca.key")), false);
-    await until(async () => {
-      const { findings } = await boxes.at(fresh).client.call("GET /api/v1/findings");
-      return findings.flatMap(({ code }) => (code.startsWith("box-") ? code : [])).join() === "box-replaced";
-    }, "only the old box is a finding");
+    await untilEqualInCluster(
+      "only the old box is a finding",
+      async () => {
+        const { findings } = await boxes.at(fresh).client.call("GET /api/v1/findings");
+        return findings.flatMap(({ code }) => (code.startsWith("box-") ? code : [])).join();
+      },
+      "box-replaced",
+    );
     await assert.rejects(must(socketOf(boxes, old), "POST /tills/desk/payments", payment));
     await assert.rejects(boxes.at(old).quoin("topup", "lea", "1.00", "--reason", "cash"));
     assert.equal((await boxes.at(fresh).quoin("ledger", "verify"))["ok"], true);

@@ -1,4 +1,5 @@
 // Tests one update for three real voters, whose image and updater are stand-ins. Boxes are killed on the way.
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { createBundle, FakeAppliance } from "#test/fakes/appliance.ts";
 import { createPatchedCheckout } from "#test/rig/checkout.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const release = { version: "99.0.0", built: 1_900_000_000, architecture: process.arch };
@@ -48,14 +50,18 @@ test("an update that is uploaded once reaches three voters in turn, through kill
 
   await site.running(2).quoin("update", file, "--all");
   await site.kill(2, "etcd");
-  await until(async () => (await readProgress(0)).boxes[2]?.stage === "silent", "the holder is named");
+  await untilEqualInCluster(
+    "the holder is named",
+    async () => (await readProgress(0)).boxes[2]?.stage,
+    "silent",
+  );
   await assert.rejects(installByHand(0), /box3/);
   assert.deepEqual(listAsked(), []);
   await site.restart(2);
 
   await playTurn(0, "installed");
   await playTurn(1, "went-back");
-  await until(async () => (await readProgress(0)).state === "stopped", "the update stops");
+  await untilEqualInCluster("the update stops", async () => (await readProgress(0)).state, "stopped");
   const readFindings = async () => JSON.stringify((await site.sendRequest(0, "GET", "findings")).body);
   await until(async () => /"update-halted"[^}]*box2/.test(await readFindings()), "the rollback is a finding");
   const { page } = await openConsole(t, site.running(0), {}, "/admin/system");
@@ -65,9 +71,10 @@ test("an update that is uploaded once reaches three voters in turn, through kill
 
   await playTurn(1, "installed");
   await playTurn(2, "installed");
-  await until(
-    async () => (await site.running(1).quoin("update", "--all"))["state"] === "done",
+  await untilEqualInCluster(
     "the update ends",
+    async () => (await site.running(1).quoin("update", "--all"))["state"],
+    "done",
   );
   await until(async () => !/"update-/.test(await readFindings()), "the findings end");
 });

@@ -1,4 +1,5 @@
 // Tests shared settings with real boxes: a join, another box's settings, a restart in turn, a restore and a cut.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -7,6 +8,7 @@ import { runQuoin } from "#test/daemon/cli/quoin.ts";
 import { startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("boxes share their settings, survive a bad one, and get them back from a backup", {
@@ -33,9 +35,10 @@ test("boxes share their settings, survive a bad one, and get them back from a ba
   await voter.client.call("PUT /api/v1/place", {
     body: { language: "fr", currency: "EUR", zone: "Asia/Tokyo" },
   });
-  await until(
-    async () => (await observer.client.call("GET /api/v1/place")).zone === "Asia/Tokyo",
+  await untilEqualInCluster(
     "the observer to follow",
+    async () => (await observer.client.call("GET /api/v1/place")).zone,
+    "Asia/Tokyo",
   );
 
   const isRefused = async () =>
@@ -62,10 +65,14 @@ test("boxes share their settings, survive a bad one, and get them back from a ba
   assert.equal((await read("paper.source", restarted))?.value, "Filed");
   assert.equal((await read("log.level", restarted))?.value, "debug");
   const { client } = await boxes.restart(0);
-  await until(async () => {
-    const { differences } = await client.call("GET /api/v1/settings", {});
-    return differences.map(({ setting }) => setting).join() === "scans.keepDays,paper.sheetsPerTree";
-  }, "the voter to list both differences");
+  await untilEqualInCluster(
+    "the voter to list both differences",
+    async () => {
+      const { differences } = await client.call("GET /api/v1/settings", {});
+      return differences.map(({ setting }) => setting).join();
+    },
+    "scans.keepDays,paper.sheetsPerTree",
+  );
 
   const data = join(voter.data, "spare");
   assert.equal((await runQuoin(["restore", file, "--data", data, "--json"])).code, 0);

@@ -1,8 +1,10 @@
 // Tests the settings of several boxes in a real browser, at a box that does not vote.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { openConsole, submitSignIn } from "#test/e2e/support/browser/console.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("an observer's console settles a difference and changes another box's setting", {
@@ -22,7 +24,7 @@ test("an observer's console settles a difference and changes another box's setti
   await page.getByText(/Sur box2\s: Filed/).waitFor();
   await picture("settings-differences");
   await page.getByRole("button", { name: "Appliquer à tous" }).click();
-  await until(async () => (await read("paper.source")) === "Filed", "the site to take the value");
+  await untilEqualInCluster("the site to take the value", () => read("paper.source"), "Filed");
 
   await page.goto(`${address}?settings=log`);
   await page.getByLabel("Boîtier", { exact: true }).selectOption({ label: "box1" });

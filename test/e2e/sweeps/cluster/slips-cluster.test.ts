@@ -1,4 +1,5 @@
 // Tests the link of a slip at an observer, that no box stores its secrets, and slips and SCIM at a cut-off box.
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -8,6 +9,7 @@ import { formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
 import { pushUser } from "#test/e2e/support/scim-push.ts";
 import { readQrCode, readText } from "#test/e2e/support/slip-reader.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("a sign-in link opened at a non-voting box works once across the cluster", {
@@ -61,7 +63,7 @@ test("an offline box refuses sign-in links and SCIM pushes, and both work after 
 
   const returned = await boxes.restart(0);
   await boxes.waitForView(1, ({ linked }) => linked, "it is linked again");
-  await until(async () => (await follow()) === 200, "the link to sign in");
+  await untilEqualInCluster("the link to sign in", () => follow(), 200);
   assert.equal(await follow(), 401);
   assert.equal((await pushUser(returned, token, "nora")).status, 201);
 });

@@ -1,10 +1,12 @@
 // Tests the setting that gives etcd more time, with three voters and their real etcds.
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { systemClock } from "#runtime/clock.ts";
 import { type Boxes, type BoxPlan, formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const readEtcdPid = async ({ data }: BoxPlan): Promise<number> =>
@@ -46,7 +48,7 @@ test("with more time, a leader whose etcd stalls stays the leader, and no box is
   await until(() => boxes.at(0).client.call("PATCH /api/v1/settings", { body: { values } }), "the change");
   await boxes.restart(2);
   for (const plan of boxes.all)
-    await until(async () => (await readTimes(plan)) === "500,5000", `${plan.name} has restarted its etcd`);
+    await untilEqualInCluster(`${plan.name} has restarted its etcd`, () => readTimes(plan), "500,5000");
 
   const leader = await findLeader(boxes);
   const other = boxes.at((leader + 1) % 3);

@@ -1,4 +1,5 @@
 // Destroys either of two boxes while people pay and print. The survivor is killed several times as it takes over.
+
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
@@ -17,6 +18,7 @@ import {
   waitUntilDeciding,
 } from "#test/e2e/support/two-boxes.ts";
 import { type Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const options = { skip: needs("etcd", "root", "ip"), timeout: 1_200_000 };
@@ -77,7 +79,7 @@ async function replace(site: Site, lost: number, survivor: number): Promise<void
     replaces: site.at(lost).name,
   });
   await site.sendWithRetries(lost, "POST", "cluster/membership", { token });
-  await until(async () => (await site.view(lost))?.role === "observer", "the new box joins");
+  await untilEqualInCluster("the new box joins", async () => (await site.view(lost))?.role, "observer");
   await site.waitUntilConnected();
 }
 

@@ -1,13 +1,15 @@
 // Tests upgrading two real boxes one after the other. A command that only the new version has is refused
 // while the versions are mixed, and works afterwards. No downgrade is possible. `npm run soak:upgrade` is the
 // longer test, with users at three boxes.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { proxyLinks } from "#test/rig/proxies.ts";
-import { Site, until } from "#test/rig/site.ts";
+import { Site } from "#test/rig/site.ts";
 import { createNextVersion } from "#test/rig/upgrade/next-version.ts";
 import { checkMixedVersions, checkNewFeatures, checkNoDowngrade } from "#test/rig/upgrade/upgrade-checks.ts";
 import { printerName } from "#test/rig/workload.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("a cluster whose boxes run two versions enables the new version's features only once the last box is upgraded", {
@@ -26,7 +28,7 @@ test("a cluster whose boxes run two versions enables the new version's features 
     await site.waitUntilConnected();
     if (i === 1) assert.deepEqual(await checkMixedVersions(site, i, next), []);
   }
-  await until(async () => (await site.view(1))?.level === next.level, "what is new begins");
+  await untilEqualInCluster("what is new begins", async () => (await site.view(1))?.level, next.level);
   assert.deepEqual(await checkNewFeatures(site, next), []);
   assert.deepEqual(await checkNoDowngrade(site, next), []);
 });

@@ -1,4 +1,5 @@
 // Tests with two real boxes that the main one closes nothing by a clock that the other contradicts.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "#domain/time-units.ts";
@@ -6,6 +7,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { formCluster, startBoxes, until } from "#test/e2e/support/boxes.ts";
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 test("a main box that starts a year ahead closes no month and no account until the other box agrees", {
@@ -49,5 +51,5 @@ test("a main box that starts a year ahead closes no month and no account until t
   await until(async () => !(await findDispute()), "the clocks agree");
   await until(closeMonth, "the month is closed");
   await passMinute();
-  await until(async () => (await countGuests()) === 0, "the account is closed");
+  await untilEqualInCluster("the account is closed", () => countGuests(), 0);
 });

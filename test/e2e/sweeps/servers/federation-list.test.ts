@@ -1,5 +1,6 @@
 // Tests a real box with federations' lists that xmlsec1 has signed: long ones, and each way of signing. Also goes
 // through the console's form and trial with SimpleSAMLphp as the chosen provider.
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,7 +16,7 @@ import {
   startSimpleSamlPhp,
 } from "#test/e2e/identity-providers/debian-providers.ts";
 import { startNamedBox } from "#test/e2e/identity-providers/named-box.ts";
-import { hallConfig, until } from "#test/e2e/support/box-process.ts";
+import { hallConfig } from "#test/e2e/support/box-process.ts";
 import { openBrowser, openWindow } from "#test/e2e/support/browser/browser.ts";
 import { openConsole } from "#test/e2e/support/browser/console.ts";
 import { tab } from "#test/e2e/support/browser/portal-person.ts";
@@ -23,6 +24,7 @@ import { startHall } from "#test/e2e/support/hall.ts";
 import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { serveList } from "#test/fakes/sign-in/federation.ts";
 import { describeSamlProvider } from "#test/fakes/sign-in/saml-provider.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 
@@ -143,10 +145,14 @@ test(
       describeSamlProvider(issuer, next.certificate),
     ]);
     await clock.forward(box, 5 * 3600);
-    await until("the new key to be read", async () => {
-      const { services } = await box.client.call("GET /api/v1/sign-in-services", {});
-      return services[0]?.certificate === next.certificate.trim() || undefined;
-    });
+    await untilEqual(
+      "the new key to be read",
+      async () => {
+        const { services } = await box.client.call("GET /api/v1/sign-in-services", {});
+        return services[0]?.certificate;
+      },
+      next.certificate.trim(),
+    );
   },
 );
 

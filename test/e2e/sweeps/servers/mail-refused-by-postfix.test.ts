@@ -54,8 +54,9 @@ test("every link arrives once after Postfix has refused it at any stage", {
       await box.client.call("POST /api/v1/slips", { body: { logins, by: "mail" } });
       const { servers, queue } = await until(`a pause after ${stage}`, async () => {
         const status = await readStatus();
-        return status.queue.pausedUntil !== undefined && status.queue.waiting === 8 ? status : undefined;
+        return status.queue.pausedUntil !== undefined && status.queue.waiting >= 8 ? status : undefined;
       });
+      assert.equal(queue.waiting, 8, stage);
       t.diagnostic(`${stage}: ${servers[0]?.sentence} ${queue.sentence}`);
       assert.equal(servers[0]?.works, false, stage);
       assert.match(servers[0]?.sentence ?? "", new RegExp(words), stage);

@@ -1,4 +1,5 @@
 // Tests SAML against SimpleSAMLphp from Debian, with real boxes.
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import { listFilesWith } from "#test/e2e/support/file-search.ts";
 import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
+import { untilEqualInCluster } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
 const options = { skip: needsDebianProviders() || needs("openssl"), timeout: 480_000 };
@@ -150,7 +152,7 @@ test("a cluster shares one SAML key, and a voting box decrypts responses sent to
   const read = async (origin: string): Promise<string> =>
     (await fetch(`${origin}/sign-in/idp/metadata`)).text();
   const expected = (await read(first)).replaceAll(first, second);
-  await until(async () => (await read(second)) === expected, "the observer has the same metadata");
+  await untilEqualInCluster("the observer has the same metadata", () => read(second), expected);
   await idp.register(expected);
   const browser = new FormBrowser(second);
   await idp.configure(strict, "second");

@@ -1,5 +1,6 @@
 // Tests that a document that crashes, overloads or stalls an inspector process does not affect other
 // documents. The tests really kill inspector processes.
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { Readable } from "node:stream";
@@ -12,6 +13,7 @@ import { isFault } from "#runtime/faults.ts";
 import { findSandbox } from "#runtime/sandbox.ts";
 import { fixture } from "#test/fixtures/make.ts";
 import { flatTree, pdfBytes } from "#test/fixtures/pdf-bytes.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
 import { machineSandbox } from "#test/setup/sandbox.ts";
 import { scratchFiles } from "#test/setup/scratch.ts";
 import { needs } from "#test/setup/tools.ts";
@@ -62,7 +64,7 @@ test("the processes that analyse documents start on demand and exit when idle", 
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
   const [pid] = inspection.inspectors();
   assert.ok(pid !== undefined && isRunning(pid));
-  await eventually(() => inspection.inspectors().length === 0);
+  await untilEqual("the inspectors to end", () => inspection.inspectors().length, 0);
   assert.equal(isRunning(pid), false);
   const again = await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
   assert.ok(!isRefusal(again));
@@ -83,7 +85,7 @@ test("a document is inspected again if its process is killed, without affecting 
       inspectFixture(inspection, await fixture(name)),
     ),
   );
-  await eventually(() => inspection.inspectors().length === 2);
+  await eventually(() => inspection.inspectors()[1]);
   process.kill(victim, "SIGKILL");
   for (const found of await others) assert.ok(!isRefusal(found));
   const found = await looking;
@@ -195,7 +197,7 @@ test("aborting a document's analysis returns at once, whether it is queued or ru
   const look = (): Promise<unknown> =>
     inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length, stop.signal);
   const both = Promise.all([assert.rejects(look(), /job canceled/), assert.rejects(look(), /job canceled/)]);
-  await eventually(() => inspection.inspectors().length === 1);
+  await eventually(() => inspection.inspectors()[0]);
   stop.abort(new Error("job canceled"));
   await both;
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));

@@ -1,5 +1,6 @@
 // Tests unlocking a password-protected PDF. With the right password, its pages are counted and it becomes an
 // ordinary PDF. No inspector process keeps the password.
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
@@ -7,7 +8,8 @@ import { isRefusal } from "#domain/refusal.ts";
 import { createInspection } from "#printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { fixture } from "#test/fixtures/make.ts";
-import { eventually, quietLog } from "./inspection-fixture.ts";
+import { untilEqual } from "#test/runner/deadline.ts";
+import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { idleMs: 50 } });
 after(() => inspection.close());
@@ -42,5 +44,5 @@ test("a document analysis process that received a password exits after that docu
   const open = await unlockFixture("user-aes256.pdf", "secret");
   assert.ok(!isRefusal(open));
   open.pdf.close();
-  await eventually(() => inspection.inspectors().length === 0);
+  await untilEqual("the inspectors to end", () => inspection.inspectors().length, 0);
 });
