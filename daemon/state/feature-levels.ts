@@ -62,12 +62,6 @@ export const theftsFrom = 5;
  */
 export const poolsFrom = 3;
 /**
- * A printer can be given an accounting code that is sent with each job. Older boxes would leave the code out,
- * and a printer that requires the code would delete those jobs.
- */
-export const accountingCodesFrom = 3;
-
-/**
  * A job's print options can name trays, paper types, output bins and exact finishes. Queues can also have
  * default options, and finishes and paper types can have prices.
  */
@@ -143,6 +137,9 @@ export const partialReversalsFrom = 5;
 /** Audit rows hold the values before and after a change. */
 export const auditChangesFrom = 3;
 
+/** Audit rows hold every field that an operator edits. Older boxes would not erase the typed texts among them. */
+export const everyFieldAuditedFrom = 5;
+
 /** A job's sender keeps its steps, and a claim teaches a name. Older boxes would not erase that name. */
 export const senderStepsFrom = 4;
 
@@ -201,9 +198,6 @@ export const optionalActivitiesFrom = 5;
 
 /** An operator can change a login. An older voter would not check that it is free. */
 export const loginChangesFrom = 5;
-
-/** A printer can be out of service. Older boxes would go on printing there. */
-export const outOfServiceFrom = 5;
 
 /** Every box can be asked to make a document that it keeps wait again. */
 export const reprintsFrom = 5;
@@ -366,9 +360,6 @@ export const boxReturnsFrom = 3;
 export const localRecordsFrom = 4;
 /** A printer's address can state `color=yes`, and a USB printer's `color=no`. An older box would not open it. */
 export const statedColorFrom = 4;
-/** A printer can name its place. An older voter would drop it. */
-export const printerPlacesFrom = 4;
-
 /** An observer's payment devices give change. An older voter would refuse it. */
 export const observerChangeFrom = 4;
 

@@ -4,6 +4,7 @@
 import { type AuditRow, isPosted, type JobRow, type Row } from "#domain/money/ledger.ts";
 import { daysAgo, type Retention } from "#domain/people/personal-data-retention.ts";
 import { listConcerned, thingOf } from "#domain/reports/audit-entry.ts";
+import { findAuditedField } from "#state/fields/audited-records.ts";
 import type { ErasedPeople, TextKind } from "./erased-people.ts";
 import { hideFields } from "./hidden-fields.ts";
 import {
@@ -13,7 +14,7 @@ import {
   type PersonalField,
   withoutPersonalFields,
 } from "./personal-fields.ts";
-import { readPath } from "./row-paths.ts";
+import { listTextPaths, type RowPath, readPath } from "./row-paths.ts";
 
 export interface WordDeadlines {
   readonly retention: Retention;
@@ -41,7 +42,17 @@ export function findFieldsDueForDeletion(
   const isOlder = (kind: keyof Retention): boolean => row.at < daysAgo(now, retention[kind]);
   const expired: PersonalField[] = "title" in row && isOlder("titles") ? ["title"] : [];
   if (isOlder(row.kind === "audit" ? "log" : isPosted(row) ? "money" : "history"))
-    expired.push("by", "login", "named", "title", "reason", "subject", "detail", "stopper");
+    expired.push(
+      "by",
+      "login",
+      "named",
+      "title",
+      "reason",
+      "subject",
+      "detail",
+      "stopper",
+      ...listTypedValues(row),
+    );
   return [...new Set([...expired, ...findErasedFields(row, erased)])];
 }
 
@@ -65,9 +76,22 @@ function findErasedFields(row: Row, erased: ErasedPeople): readonly PersonalFiel
   if (row.kind === "audit") add(...findMentionsInAudit(row, erased));
   const isMention = (kind: TextKind) => (field: PersonalField) =>
     erased.isMentionedIn(readPath(row, field), row.at, kind);
-  add(...(["title", "reason"] as const).filter(isMention("typed")));
+  add(...(["title", "reason", ...listTypedValues(row)] as const).filter(isMention("typed")));
   add(...listInnerTexts(row).filter(isMention(row.kind === "attempt" ? "record" : "label")));
   return [...due];
+}
+
+/** Lists the paths of the typed texts among an audit row's values. The other values never expire. */
+function listTypedValues(row: Row): RowPath[] {
+  if (row.kind !== "audit") return [];
+  return (row.changes ?? []).flatMap((change, n) => {
+    const field = findAuditedField(row.act, change);
+    return (["before", "after"] as const).flatMap((side) => {
+      const path = `changes.${n}.${side}` as const;
+      const paths = typeof change[side] === "string" ? [path] : listTextPaths(change[side], path);
+      return paths.filter((_, position) => (field?.keys[position] ?? field)?.audit === "text");
+    });
+  });
 }
 
 function findMentionsInAudit(row: AuditRow, erased: ErasedPeople): PersonalField[] {

@@ -19,7 +19,7 @@ import { divideRounded, money } from "#domain/money/money.ts";
 import { sparedOwnMoney } from "#domain/money/moved-charge.ts";
 import { chargeIdOf, orderOfCharge } from "#domain/money/refund-amount.ts";
 import { vatIn } from "#domain/money/vat.ts";
-import type { AuditChange, AuditField } from "#domain/reports/audit-changes.ts";
+import type { AuditChange } from "#domain/reports/audit-changes.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
 import { beginningOf } from "#runtime/days.ts";
 import type { ReadStatement } from "../reports/own-balances.ts";
@@ -150,7 +150,7 @@ export class ChargeReview {
 
   /** Returns the VAT rate that a printer's prices had: today's, unless the audit log has a later change. */
   #vatAt(printer: PrinterName, at: number): number | undefined {
-    const findChange = (subject: string, field: AuditField): AuditChange | undefined =>
+    const findChange = (subject: string, field: "price" | "vat"): AuditChange | undefined =>
       this.#priceChanges
         .flatMap((row) => (row.at > at && row.subject === subject ? (row.changes ?? []) : []))
         .find((change) => change.field === field);

@@ -12,6 +12,10 @@ export interface Hours {
   readonly days?: readonly number[];
 }
 
+/** Writes a range as an audit row holds it: `1+2+5 07:00-19:00`. */
+export const toHoursText = ({ days = [], from, to }: Hours): string =>
+  `${days.join("+")} ${from}-${to}`.trim();
+
 export interface LocalTime {
   /** 1 is Monday. */
   readonly day: number;

@@ -1,114 +1,15 @@
-// The values before and after a change, as an audit row holds them. They never expire,
-// so a field belongs here only if its value identifies nobody and is no secret.
+// The values before and after a change, as an audit row holds them. The tables in `daemon/state/fields/` say
+// which values these are.
 import { defined } from "../defined.ts";
 
-/**
- * The compared fields, each with the kind of its value. A `word` is a keyword, or a list of keywords, that is
- * translated; a `name` is shown as it is. Each field needs its label, `audit.field.NAME`.
- */
-export const auditFields = {
-  establishment: "name",
-  subtitle: "name",
-  logo: "name",
-  publicAddress: "name",
-  streetAddress: "name",
-  networks: "name",
-  placeKind: "place",
-  vocabulary: "place",
-  tabs: "tab",
-  languages: "language",
-  region: "name",
-  usualPaper: "name",
-  chargesNothing: "switch",
-  yearStarts: "day",
-  terms: "day",
-  closures: "day",
-  hours: "name",
-  holidays: "word",
-  whenClosed: "name",
-  roles: "word",
-  scopeSites: "name",
-  scopeDepartments: "name",
-  groups: "name",
-  parents: "name",
-  department: "name",
-  site: "name",
-  activities: "name",
-  limited: "switch",
-  overdraft: "money",
-  cutPlan: "money",
-  endsAt: "time",
-  mono: "money",
-  color: "money",
-  sheet: "money",
-  finishing: "money",
-  duplex: "permille",
-  a3: "permille",
-  a5: "permille",
-  sizeFactors: "name",
-  tariff: "name",
-  areaMono: "money",
-  areaColor: "money",
-  lengthMono: "money",
-  lengthColor: "money",
-  nextFrom: "time",
-  nextMono: "money",
-  nextColor: "money",
-  vat: "permille",
-  journalCode: "name",
-  journalLanguage: "language",
-  journalAccount: "account",
-  firstMonth: "number",
-  siren: "name",
-  vatDue: "word",
-  mode: "word",
-  leastStrength: "word",
-  printers: "printer",
-  closed: "switch",
-  confidential: "switch",
-  price: "price",
-  cleared: "switch",
-  pinNeeded: "switch",
-  outOfService: "switch",
-  pages: "number",
-  colorPages: "number",
-  amount: "money",
-  span: "word",
-  offered: "switch",
-  paysBeyond: "switch",
-  people: "number",
-  pays: "switch",
-  accountingCode: "name",
-  unlimited: "switch",
-  refillTo: "money",
-  ceiling: "money",
-  memberShare: "money",
-  shareSpan: "word",
-  warnBelow: "money",
-  payer: "word",
-  budget: "name",
-  forbidsCredit: "switch",
-  mostHeld: "money",
-  mostADay: "money",
-  paysOut: "switch",
-  scansTo: "word",
-  scansSearchable: "switch",
-  scanServers: "name",
-  scanRecipients: "name",
-  keepTitles: "number",
-  keepHistory: "number",
-  keepLog: "number",
-  keepMoney: "number",
-  keepBackups: "number",
-} as const;
-export type AuditField = keyof typeof auditFields;
-
 export type AuditValue = string | number | boolean | readonly string[];
-export type AuditValues = { readonly [Field in AuditField]?: AuditValue | undefined };
 
-/** One changed field. A side is absent if the field was empty or switched off. */
+/**
+ * One changed field. A side is absent if the field was empty or switched off. Both are absent if the row says
+ * only that the field changed.
+ */
 export interface AuditChange {
-  readonly field: AuditField;
+  readonly field: string;
   readonly before?: AuditValue;
   readonly after?: AuditValue;
 }
@@ -116,14 +17,22 @@ export interface AuditChange {
 const withoutEmpty = (value: AuditValue | undefined): AuditValue | undefined =>
   value === false || value === "" || (typeof value === "object" && value.length === 0) ? undefined : value;
 
-/** Lists the fields whose values differ. */
-export function listChanges(old: AuditValues, now: AuditValues): AuditChange[] {
-  return (Object.keys({ ...old, ...now }) as AuditField[]).flatMap((field) => {
-    const before = withoutEmpty(old[field]);
-    const after = withoutEmpty(now[field]);
-    if (JSON.stringify(before) === JSON.stringify(after)) return [];
-    return { field, ...defined({ before: shorten(before, after), after: shorten(after, before) }) };
-  });
+/** The longest text that a row holds. Longer ones are certificates, which nobody reads. */
+const maxTextLength = 1_000;
+const isLong = (value: AuditValue | undefined): boolean =>
+  typeof value === "string" && value.length > maxTextLength;
+
+/** Returns what a row holds of two values, or undefined if they do not differ. */
+export function compareValues(
+  old: AuditValue | undefined,
+  now: AuditValue | undefined,
+  isHidden: boolean,
+): Omit<AuditChange, "field"> | undefined {
+  const before = withoutEmpty(old);
+  const after = withoutEmpty(now);
+  if (before === after || JSON.stringify(before) === JSON.stringify(after)) return undefined;
+  if (isHidden || isLong(before) || isLong(after)) return {};
+  return defined({ before: shorten(before, after), after: shorten(after, before) });
 }
 
 /** The longest list that a row holds. A person's 1,000 groups, before and after, would not fit into a record. */
@@ -135,4 +44,21 @@ function shorten(value: AuditValue | undefined, other: AuditValue | undefined): 
   if (typeof value !== "object" || Math.max(value.length, others.size) <= maxListed) return value;
   const own = value.filter((name) => !others.has(name));
   return withoutEmpty(own.length > maxListed ? [...own.slice(0, maxListed), "…"] : own);
+}
+
+/** The `field` of a last entry whose `after` counts the changes that did not fit into the row. */
+export const omittedChanges = "omitted";
+
+/** A record holds 65,536 characters, and a row needs some for its subject and detail. */
+const maxChangesLength = 40_000;
+
+/** Keeps as many changes as fit into a row, and counts the others. One command can replace 2,000 rules. */
+export function fitIntoRow(changes: readonly AuditChange[]): readonly AuditChange[] {
+  let length = 0;
+  for (const [count, change] of changes.entries()) {
+    length += JSON.stringify(change).length + 1;
+    if (length > maxChangesLength)
+      return [...changes.slice(0, count), { field: omittedChanges, after: changes.length - count }];
+  }
+  return changes;
 }

@@ -11,7 +11,7 @@ import { toClusterUri } from "#printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts";
 import { isFault } from "#runtime/faults.ts";
-import { outOfServiceFrom } from "#state/feature-levels.ts";
+import { levelOfSettings, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { type Language, say } from "#words/index.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reasonSentence } from "#words/reasons.ts";
@@ -34,8 +34,6 @@ export async function savePrinter(
 ) {
   const refused = context.printers.refuses(settings.uri);
   if (refused) return refused;
-  if (settings.outOfService && context.accounting.query({ name: "level" }) < outOfServiceFrom)
-    return refuse("upgrade-under-way");
   const uri = toClusterUri(context.box, settings.uri);
   const { snmp: who, kept: sealedSettings, hours, groups: typed, accounting: coded, ...rest } = settings;
   // SNMP version 3 does not allow encryption without authentication.
@@ -58,6 +56,9 @@ export async function savePrinter(
     ...defined({ groups, accounting }),
     ...(await describeAnsweringDevice(context, saved, uri)),
   };
+  // An older box that leads would drop the settings that it does not know, instead of refusing them.
+  if (context.accounting.query({ name: "level" }) < levelOfSettings(changed))
+    return refuse("upgrade-under-way");
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
   return context.accounting.execute(snmp ? { ...set, snmp } : set);
 }
@@ -79,20 +80,6 @@ export function probePrinter(
   );
 }
 
-const keptFields = [
-  "uri",
-  "snmp",
-  "accounting",
-  "evidence",
-  "countsNothing",
-  "site",
-  "place",
-  "groups",
-  "open",
-  "cleared",
-  "pinNeeded",
-] as const;
-
 /**
  * Removes a printer. The result's `kept` holds the printer's settings and calibration, encrypted, so that
  * the removal can be undone.
@@ -105,8 +92,9 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
     .map((queue) => queue.name);
   const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
+  const { evidence, countsNothing } = printer ?? {};
   const sealedSettings = core.secrets.encrypt(
-    JSON.stringify(Object.fromEntries(keptFields.map((field) => [field, printer?.[field]]))),
+    JSON.stringify({ ...toStoredSettings(printer ?? {}), evidence, countsNothing }),
   );
   return { ...outcome, kept: sealedSettings };
 }
@@ -121,11 +109,7 @@ export const describeSnmpProblem = (
  * When a removed printer is added again at the same address, restores its settings and calibration. They
  * come from the encrypted value that the removal returned.
  */
-function restoreRemovedSettings(
-  { secrets }: Core,
-  uri: string,
-  sealed = "",
-): Partial<Pick<Printer, (typeof keptFields)[number]>> {
+function restoreRemovedSettings({ secrets }: Core, uri: string, sealed = ""): Omit<Partial<Printer>, "name"> {
   const text = secrets.decrypt(sealed) ?? "";
   const { uri: previousUri, ...settings }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
   return previousUri === uri ? settings : {};

@@ -12,12 +12,13 @@ import type { ZoneFinding } from "#features/network/index.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { dayAt } from "#runtime/days.ts";
 import { type Addresses, printAddress } from "#runtime/network/addresses.ts";
+import { type PrinterSwitch, pickSwitches } from "#state/fields/printer-settings.ts";
 import { fill, type Language } from "#words/index.ts";
 import { nameModel } from "#words/printing/printer-model.ts";
 import { listCurrentAlerts } from "./printer-alerts.ts";
 import type { QueueDriverView } from "./routes/drivers.ts";
 import type { PriceView } from "./routes/prices.ts";
-import type { PrinterView } from "./routes/printers.ts";
+import type { ApiSetting, PrinterView } from "./routes/printers.ts";
 import type { QueueView } from "./routes/queues.ts";
 import type { PrintersContext } from "./service.ts";
 
@@ -36,34 +37,35 @@ function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes"
 
 const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
 
+/** Shows the optional settings, without their secrets. */
+function buildSettingsView(printer: Printer): Partial<PrinterView> {
+  const { title, place, comment, site, groups, open, snmp, accounting } = printer;
+  const values = {
+    title,
+    place,
+    comment,
+    site,
+    groups: groups && [...groups],
+    hours: open?.hours.map(({ days, ...hours }) => ({ ...hours, ...(days ? { days: [...days] } : {}) })),
+    snmp: snmp && omitSnmpKeys(snmp),
+    accounting: accounting && { make: accounting.make, ...defined({ payers: accounting.payers }) },
+  } satisfies Record<Exclude<ApiSetting, PrinterSwitch | "uri" | "price">, unknown>;
+  return { ...defined(values), ...pickSwitches(printer) };
+}
+
 export function buildPrinterView(
   context: PrintersContext,
   printer: Printer,
   language: Language = context.config.language,
 ): PrinterView {
-  const { capabilities, evidence, countsNothing, snmp, identity, formerModel } = printer;
+  const { capabilities, evidence, countsNothing, identity, formerModel } = printer;
   const condition = context.printers.condition(printer.name);
   const alerts = listCurrentAlerts(context, printer.name);
   return {
     name: printer.name,
     uri: printer.uri,
     price: printer.price,
-    ...defined({ title: printer.title, place: printer.place, comment: printer.comment, site: printer.site }),
-    ...(printer.open
-      ? {
-          hours: printer.open.hours.map(({ days, ...hours }) => ({
-            ...hours,
-            ...(days ? { days: [...days] } : {}),
-          })),
-        }
-      : {}),
-    ...(printer.cleared ? { cleared: true as const } : {}),
-    ...(printer.groups ? { groups: [...printer.groups] } : {}),
-    ...(printer.pinNeeded ? { pinNeeded: true as const } : {}),
-    ...(printer.outOfService ? { outOfService: true as const } : {}),
-    ...(printer.accounting
-      ? { accounting: { make: printer.accounting.make, ...defined({ payers: printer.accounting.payers }) } }
-      : {}),
+    ...buildSettingsView(printer),
     version: printer.version ?? 1,
     ...defined({ serial: identity?.serial ?? identity?.snmpSerial, uuid: identity?.uuid, formerModel }),
     ...(capabilities
@@ -83,7 +85,6 @@ export function buildPrinterView(
     ...(evidence ? { evidence } : {}),
     ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
     ...(countsNothing ? { countsNothing } : {}),
-    ...(snmp ? { snmp: omitSnmpKeys(snmp) } : {}),
     state: condition.state,
     reasons: [...condition.reasons, ...(condition.snmp ? [condition.snmp] : [])],
     supplies: (condition.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),

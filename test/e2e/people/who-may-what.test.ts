@@ -260,7 +260,7 @@ test("a printer denied to a class on the rights overview page is refused to that
   const changes = main.getByRole("list", { name: "Modifications", exact: true });
   for (const text of [
     "Odile Marchand a choisi qui paie pour Véra Blanc.",
-    "Impression N&B : jamais",
+    "Impression N&B) : aucun → jamais",
     "Pages : aucun → 100",
   ])
     await reads(changes, text);

@@ -1,4 +1,5 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
+
 import { z } from "zod";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
@@ -15,9 +16,16 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
+import type { PrinterSetting, PrinterSwitch } from "#state/fields/printer-settings.ts";
 import { loadedTray } from "./print-options.ts";
 
 const maxGroupsOfPrinter = 20;
+
+/** A printer's settings as the API names them. Its answers show each of them, and its PUT takes each. */
+export type ApiSetting = Exclude<PrinterSetting, "open"> | "hours";
+type ShapeWithSettings = Record<ApiSetting, z.ZodType> & z.ZodRawShape;
+
+export type { PrinterSwitch };
 
 const supply = z
   .object({
@@ -157,7 +165,7 @@ export const printerView = z
       .array(currentAlert)
       .exactOptional()
       .describe("The printer's current alerts, with the most serious first. Absent if it has none."),
-  })
+  } satisfies ShapeWithSettings)
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
 
@@ -245,7 +253,7 @@ export const printerRoutes = defineRoutes("printers", {
         ),
       kept: z.string().max(10_000).exactOptional(),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithSettings),
     answer: z.object({ printer: printerView, reached: z.boolean(), sentence: z.string().exactOptional() }),
   },
   "GET /api/v1/printer-states": {

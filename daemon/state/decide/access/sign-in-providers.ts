@@ -20,6 +20,7 @@ import { parseAccount, splitWindowsNames, withWindowsName } from "#domain/people
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromProvider } from "#state/access/voter-secrets.ts";
 import { federationsFrom, hasLevel, windowsNamesFrom } from "#state/feature-levels.ts";
+import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { type ProviderMemberships, withMemberships } from "#state/people/service-groups.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -28,7 +29,6 @@ import { type CommandOf, type CommandTable, type Done, done, usualRules } from "
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { findAuditChanges } from "../reports/audit-comparison.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
 import { tracksControl } from "./key-makers.ts";
 import { spendPasskey } from "./passkeys.ts";

@@ -1,12 +1,11 @@
 // Decides the command that sets the journal code and the account numbers of the bookkeeper's journal.
 import {
-  accountRoles,
   type BookkeepingSettings,
   type SavedBookkeeping,
   toBookkeepingAct,
 } from "#domain/money/bookkeeping.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { type AuditChange, type AuditValues, listChanges } from "#domain/reports/audit-changes.ts";
+import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -34,24 +33,8 @@ function setBookkeeping(command: CommandOf<BookkeepingCommands>, view: View): Sa
     act: "bookkeeping set",
     subject: saved.journalCode,
     by,
-    changes: compareSettings(before, saved),
+    changes: findAuditChanges(view, "bookkeeping set", saved.journalCode),
     bookkeeping: saved,
   });
   return saved;
-}
-
-function compareSettings(before: BookkeepingSettings | undefined, after: BookkeepingSettings): AuditChange[] {
-  const compare = (pick: (settings: BookkeepingSettings) => AuditValues): AuditChange[] =>
-    listChanges(before ? pick(before) : {}, pick(after));
-  return [
-    ...compare(({ journalCode, language, firstMonth, siren }) => ({
-      journalCode,
-      journalLanguage: language,
-      firstMonth,
-      siren,
-    })),
-    ...accountRoles.flatMap((role) =>
-      compare(({ accounts }) => ({ journalAccount: `${role} ${accounts[role]}` })),
-    ),
-  ];
 }

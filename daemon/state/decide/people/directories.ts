@@ -16,6 +16,7 @@ import {
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
 import { cloudSourcesFrom, hasLevel, widerDirectoriesFrom, windowsNamesFrom } from "#state/feature-levels.ts";
+import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -24,7 +25,6 @@ import { type CommandOf, type CommandTable, type Done, done, usualRules } from "
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { findAuditChanges } from "../reports/audit-comparison.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
 import { wasRemoved } from "./leavers.ts";
 import { alwaysStoredFields, needsUpgrade } from "./people.ts";

@@ -6,32 +6,18 @@ import {
   refuseWithoutSecret,
 } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
-import { type CopierName, isName, type PriceName, type PrinterName, type QueueName } from "#domain/ids.ts";
-import type { PrinterAccounting } from "#domain/printers/accounting-code.ts";
+import { type CopierName, isName, type PrinterName, type QueueName } from "#domain/ids.ts";
 import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
-import {
-  deviceOf,
-  isSameModel,
-  type OpeningHours,
-  type Printer,
-  protocolOf,
-  type SnmpReader,
-} from "#domain/printers/printing.ts";
+import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  accountingCodesFrom,
-  deviceIdentitiesFrom,
-  hasLevel,
-  printerPlacesFrom,
-  statedColorFrom,
-  userProfilesFrom,
-} from "#state/feature-levels.ts";
+import { deviceIdentitiesFrom, hasLevel, statedColorFrom } from "#state/feature-levels.ts";
+import { levelOfSettings, type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
+import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { endAlerts } from "../reports/alerts.ts";
@@ -39,28 +25,13 @@ import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface PrinterCommands {
   /**
-   * Adds or changes a printer; omitted fields keep their value. With `snmp: "none"`, the printer uses the
-   * box's SNMP settings. When a removed printer is added again, the caller passes the `PageEvidence` that was
-   * measured for it earlier.
+   * Adds or changes a printer; omitted fields keep their value. When a removed printer is added again, the
+   * caller passes the `PageEvidence` that was measured for it earlier.
    */
   "set-printer": {
     input: {
       printer: PrinterName;
       uri: string;
-      price?: PriceName;
-      title?: string;
-      place?: string;
-      comment?: string;
-      snmp?: SnmpReader | "none";
-      /** Opening hours. If none are listed, the printer is always open. */
-      open?: OpeningHours;
-      cleared?: boolean;
-      /** An empty string means no site. */
-      site?: string;
-      groups?: readonly string[];
-      pinNeeded?: boolean;
-      outOfService?: boolean;
-      accounting?: PrinterAccounting | "none";
       /**
        * The device that answers at `uri` now. If it is the printer's own, a new address keeps the calibration.
        * Another one is accepted in its place by a command that changes no setting.
@@ -70,7 +41,8 @@ export interface PrinterCommands {
       keepsDevice?: boolean;
       /** The copiers that are the same machine, and move with it. */
       copiers?: readonly CopierName[];
-    } & PageEvidence &
+    } & PrinterChange &
+      PageEvidence &
       SeenVersion;
     answer: Done;
   };
@@ -103,65 +75,36 @@ type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;
 
 function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal {
   if (!isName(command.printer)) return badInput("printer", "name");
-  if (
-    [command.open, command.cleared, command.site, command.groups, command.pinNeeded].some(
-      (value) => value !== undefined,
-    ) &&
-    !hasLevel(view, userProfilesFrom)
-  )
-    return refuse("upgrade-under-way");
+  if (!hasLevel(view, levelOfSettings(command))) return refuse("upgrade-under-way");
   if (/[?&]color=yes|^usb:.*[?&]color=/.test(command.uri) && !hasLevel(view, statedColorFrom))
-    return refuse("upgrade-under-way");
-  if (command.place && !hasLevel(view, printerPlacesFrom)) return refuse("upgrade-under-way");
-  if (typeof command.accounting === "object" && !hasLevel(view, accountingCodesFrom))
     return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
   if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
   if (price !== defaultPrice && !view.get(keys.price(price))) return notFound("price", price);
-  const {
-    snmp: reader,
-    capabilities: _0,
-    evidence: _1,
-    countsNothing: _2,
-    identity: _3,
-    formerModel: _4,
-    open: openBefore,
-    accounting: previousAccounting,
-    ...rest
-  }: Partial<Printer> = before ?? {};
-  for (const field of optionalFields) delete (rest as Partial<Record<OptionalField, unknown>>)[field];
   const formerUri = before?.uri ?? command.uri;
-  if (reader && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
+  if (before?.snmp && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
     return refuseWithoutSecret("snmp.password");
   if (
-    previousAccounting &&
+    before?.accounting &&
     command.accounting === undefined &&
     !maySendAccountingCode(formerUri, command.uri)
   )
     return refuseWithoutSecret("accounting.code");
-  const settings = mergeOptionalSettings(command, before);
-  const snmp = command.snmp ?? reader ?? "none";
-  const accounting = command.accounting === "none" ? undefined : (command.accounting ?? previousAccounting);
-  const hours = command.open ?? openBefore;
-  const open = hours?.hours.length === 0 ? undefined : hours;
+  const settings = toStoredSettings({ ...before, ...defined(command), price });
   // Keep the version if no setting changed, as when only the capabilities are refreshed.
   const isSame =
-    before?.uri === command.uri &&
-    before.price === price &&
-    JSON.stringify([openBefore, previousAccounting, mergeOptionalSettings(before)]) ===
-      JSON.stringify([open, accounting, settings]) &&
-    snmp === (reader ?? "none");
+    before !== undefined && JSON.stringify(toStoredSettings(before)) === JSON.stringify(settings);
+  // Fields that a later version wrote are kept.
+  const unknown = Object.entries(before ?? {}).filter(([field]) => !Object.hasOwn(printerFields, field));
   view.put(keys.printer(command.printer), {
-    ...rest,
+    ...Object.fromEntries(unknown),
     ...carryMeasurementsOver(command, before, isSame && !command.keepsDevice),
     name: command.printer,
     uri: command.uri,
     price,
-    version: isSame ? (before?.version ?? 1) : nextVersion(before),
+    version: isSame ? (before.version ?? 1) : nextVersion(before),
     ...settings,
-    ...(snmp === "none" ? {} : { snmp }),
-    ...defined({ open, accounting }),
   });
   if (before && compareDevices(before.identity, command.answering) === "same")
     moveCopiers(command, view, before);
@@ -200,23 +143,6 @@ function moveCopiers(command: Command<"set-printer">, view: View, before: Printe
     auditChange(view, command, "copier set", name, copier.interface);
   }
 }
-
-/** Printer settings that are omitted from the record when empty. */
-const optionalFields = [
-  "comment",
-  "title",
-  "cleared",
-  "site",
-  "groups",
-  "pinNeeded",
-  "place",
-  "outOfService",
-] as const;
-type OptionalField = (typeof optionalFields)[number];
-type OptionalSettings = Pick<Printer, OptionalField>;
-
-const mergeOptionalSettings = (changed: OptionalSettings, before: OptionalSettings = {}): OptionalSettings =>
-  withoutEmpty(Object.fromEntries(optionalFields.map((field) => [field, changed[field] ?? before[field]])));
 
 const pickCountingFields = ({
   evidence,

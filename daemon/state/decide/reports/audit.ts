@@ -3,7 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
-import { auditChangesFrom, hasLevel } from "#state/feature-levels.ts";
+import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import {
@@ -14,7 +14,6 @@ import {
   done,
   usualRules,
 } from "../command-table.ts";
-import { findAuditChanges } from "./audit-comparison.ts";
 
 /** An act that changes nothing in the replicated state, such as a new setting of one box or an export. */
 export interface OutsideAct {
@@ -55,8 +54,7 @@ export function appendAuditRow(
 ): void {
   const serial = (view.get(keys.auditCount) ?? 0) + 1;
   view.put(keys.auditCount, serial);
-  const mayCompare = hasLevel(view, auditChangesFrom);
-  const changes = mayCompare ? findAuditChanges(view, act, subject) : [];
+  const changes = findAuditChanges(view, act, subject);
   view.append(`audit.${serial}`, {
     kind: "audit",
     act,

@@ -129,7 +129,11 @@ test("audit rows hold old and new roles, prices and quotas, but no password or m
   world.must({ name: "change-user", by, user: amelie, change: { roles: ["cashier"] } });
   const change = { roles: ["auditor"], password: "hash", email: "a@school.example" } as const;
   world.must({ name: "change-user", by, user: amelie, change });
-  assert.deepEqual(lastChanges(world), [{ field: "roles", before: ["cashier"], after: ["auditor"] }]);
+  assert.deepEqual(lastChanges(world), [
+    { field: "roles", before: ["cashier"], after: ["auditor"] },
+    { field: "email" },
+    { field: "password" },
+  ]);
 
   const price = "special" as PriceName;
   world.must({ name: "set-price", by, profile: { name: price, mono: money(500), color: money(2_000) } });

@@ -18,11 +18,11 @@ const needsCalibration = ({ evidence, singleCopies, countsNothing, uri }: Printe
 export function usePrinterActions(printer: PrinterView) {
   const [, navigate] = useLocation();
   const { say } = useWords();
-  const { name, uri, price, comment = "", title = "" } = printer;
+  const { name, uri, title } = printer;
   const [isRecording, setRecording] = useState(false);
   const params = { printer: name };
   const savePrinter = (extra: { kept?: string; keepsDevice?: boolean; outOfService?: boolean }) =>
-    callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, price, title, comment, ...extra } });
+    callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, ...extra } });
   const isOtherDevice = printer.formerModel !== undefined || printer.reasons.includes("printer-replaced");
   const refresh = useAction(() => savePrinter({ keepsDevice: !isOtherDevice }));
   const service = useAction(() => savePrinter({ keepsDevice: true, outOfService: !printer.outOfService }));

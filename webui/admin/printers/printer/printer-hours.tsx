@@ -2,43 +2,49 @@
 // confidential documents.
 import { Group, Stack } from "@mantine/core";
 import { WeekdaysField } from "#admin/parts/inputs/weekdays-field.tsx";
-import type { PrinterView } from "#features/printers/routes/printers.ts";
+import type { PrinterSwitch, PrinterView } from "#features/printers/routes/printers.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { bindParts } from "#shared/forms/fields.ts";
 import { TextField } from "#shared/forms/form.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, type Words } from "#shared/languages/words.tsx";
 
-/** Restrictions on the use of a printer. */
-interface UsageRules {
-  /** Opening hours. An empty list means always open. */
-  readonly hours: NonNullable<PrinterView["hours"]>;
-  readonly cleared: boolean;
-  readonly pinNeeded: boolean;
-}
+/** The text of each switch, which also has a `.hint`. A button at the head of the page sets `outOfService`. */
+const switchLabels = {
+  pinNeeded: "printer.pin-needed",
+  cleared: "printer.cleared",
+} as const satisfies Record<Exclude<PrinterSwitch, "outOfService">, string>;
+type Switch = keyof typeof switchLabels;
+const switches = Object.keys(switchLabels) as Switch[];
+
+/** Restrictions on the use of a printer. An empty list of opening hours means always open. */
+type UsageRules = Readonly<Record<Switch, boolean>> & { readonly hours: NonNullable<PrinterView["hours"]> };
 
 /** Returns a printer's current restrictions as initial form values. A new printer has none. */
 export const usageRulesOf = (printer: PrinterView | undefined): UsageRules => ({
   hours: printer?.hours ?? [],
-  cleared: printer?.cleared ?? false,
-  pinNeeded: printer?.pinNeeded ?? false,
+  ...(Object.fromEntries(switches.map((name) => [name, printer?.[name] ?? false])) as Record<
+    Switch,
+    boolean
+  >),
 });
 
-/**
- * Returns only those of a printer's usage restrictions (opening hours, clearance, PIN) that were changed.
- * Unchanged ones are left out, because a cluster in the middle of an upgrade refuses any request that
- * contains one of these fields.
- */
+/** Returns only the restrictions that were changed, because an older box may refuse the others even if empty. */
 export function findChangedUsageRules(
   printer: PrinterView | undefined,
-  { hours, cleared, pinNeeded }: UsageRules,
-) {
+  rules: UsageRules,
+): Partial<UsageRules> {
   const saved = usageRulesOf(printer);
-  return {
-    ...(JSON.stringify(hours) === JSON.stringify(saved.hours) ? {} : { hours }),
-    ...(cleared === saved.cleared ? {} : { cleared }),
-    ...(pinNeeded === saved.pinNeeded ? {} : { pinNeeded }),
-  };
+  const changed = (["hours", ...switches] as const).filter(
+    (name) => JSON.stringify(rules[name]) !== JSON.stringify(saved[name]),
+  );
+  return Object.fromEntries(changed.map((name) => [name, rules[name]]));
 }
+
+export const describeUsage = ({ say }: Words, printer: PrinterView): string =>
+  [
+    printer.hours?.map(({ from, to }) => `${from}–${to}`).join(", ") || say("printer.usage.always"),
+    ...switches.filter((name) => printer[name]).map((name) => say(switchLabels[name])),
+  ].join(" · ");
 
 /**
  * Fields for a printer's usage restrictions: its first range of opening hours, whether users must enter a
@@ -71,8 +77,9 @@ export function HoursAndClearance({
         {renderTime(say("printer.open.to"), "to")}
       </Group>
       {first && <WeekdaysField value={first.days} change={(days) => updateHours({ days })} />}
-      <SwitchField {...labelled("printer.pin-needed")} {...bind("pinNeeded")} />
-      <SwitchField {...labelled("printer.cleared")} {...bind("cleared")} />
+      {switches.map((name) => (
+        <SwitchField key={name} {...labelled(switchLabels[name])} {...bind(name)} />
+      ))}
     </Stack>
   );
 }

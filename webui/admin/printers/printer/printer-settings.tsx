@@ -12,7 +12,7 @@ import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
-import { useWords, type Words } from "#shared/languages/words.tsx";
+import { useWords } from "#shared/languages/words.tsx";
 import { PrinterSearch } from "../find-printer.tsx";
 import { OpenPorts } from "../open-ports.tsx";
 import {
@@ -24,7 +24,7 @@ import {
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { PrinterFacts } from "./printer-facts.tsx";
 import { PrinterContactNotice, UriField } from "./printer-form.tsx";
-import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
+import { describeUsage, findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
 import { PrinterOptions } from "./printer-options.tsx";
 import { PrinterQrCode } from "./printer-qr-code.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
@@ -80,13 +80,6 @@ export function PrinterSettings({ printer }: { readonly printer: PrinterView }) 
     </Stack>
   );
 }
-
-const describeUsage = ({ say }: Words, { hours = [], pinNeeded, cleared }: PrinterView): string =>
-  [
-    hours.map(({ from, to }) => `${from}–${to}`).join(", ") || say("printer.usage.always"),
-    ...(pinNeeded ? [say("printer.pin-needed")] : []),
-    ...(cleared ? [say("printer.cleared")] : []),
-  ].join(" · ");
 
 const initialValuesOf = (printer: PrinterView) => ({
   version: printer.version,

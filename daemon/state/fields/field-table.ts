@@ -1,0 +1,102 @@
+// The type of a table of fields. Each record that an operator edits has one, which says how the audit shows
+// each field. A field that is missing from its table does not compile.
+import type { AuditValue } from "#domain/reports/audit-changes.ts";
+
+/** How the audit shows a value, or each entry of a list. */
+export type ValueKind =
+  /** A name by which other records refer to something. It is shown as it is, and never expires. */
+  | "name"
+  /** Typed text that may mention a person. It is erased with that person, and expires with the log's names. */
+  | "text"
+  /** A secret or personal data. The row says only that it changed. */
+  | "hidden"
+  /** A keyword, which is translated. */
+  | "word"
+  | "switch"
+  | "number"
+  | "money"
+  | "permille"
+  | "time"
+  | "day"
+  | "hours"
+  | "language"
+  | "account"
+  | "printer"
+  | "price"
+  | "box"
+  | "person";
+
+export interface ValueFormat {
+  readonly audit: ValueKind;
+  /** For a `word`: what precedes it in the key of its text. */
+  readonly words?: string;
+}
+
+/**
+ * A row names a field by its path in the record, and `label` is the key of its text. The first fields that the
+ * audit compared are instead `storedAs` a name of their own, and their text is `audit.field.NAME`.
+ */
+type Naming = { readonly label: string } | { readonly storedAs: string };
+
+type Reader<Value, Parent> = (value: Value, parent: Parent) => AuditValue | undefined;
+
+/** A value that a row cannot hold as it is needs `read`. `otherwise` is what an absent field means. */
+type ValueRule<Value, Parent> = ValueFormat &
+  Naming & { readonly otherwise?: AuditValue } & ([Value] extends [AuditValue]
+    ? { readonly read?: Reader<Value, Parent> }
+    : { readonly read: Reader<Value, Parent> } | { readonly audit: "hidden" });
+
+/** A field that has fields itself. Its `label`, if any, precedes theirs. */
+interface GroupRule<Value> {
+  readonly fields: FieldTable<Extract<Value, object>>;
+  readonly label?: string;
+}
+
+/** A map, or a list of named entries, that is compared entry by entry. `key` says how an entry's name is shown. */
+type EntriesRule<Value> = { readonly key?: ValueFormat } & ([Value] extends [readonly (infer Entry)[]]
+  ? {
+      readonly each: FieldRule<Entry>;
+      readonly identify: (entry: Entry) => readonly [id: string, name: string];
+    }
+  : { readonly each: FieldRule<NonNullable<Value[keyof Value]>> });
+
+type SingleRule<Value, Parent> = ValueRule<Value, Parent> | GroupRule<Value> | EntriesRule<Value>;
+
+/** `internal` is a field that no operator edits: the record's name, its version, what a box measures. */
+export type FieldRule<Value, Parent = unknown> =
+  | "internal"
+  | SingleRule<Value, Parent>
+  | readonly SingleRule<Value, Parent>[];
+
+/** Unlike `keyof`, these two include the fields that only some members of a union have. */
+type FieldOf<Record> = Record extends unknown ? keyof Record : never;
+type ValueOf<Record, Field> = Record extends unknown ? Record[Field & keyof Record] : never;
+
+export type FieldTable<Record> = {
+  readonly [Field in FieldOf<Record>]: FieldRule<NonNullable<ValueOf<Record, Field>>, Record>;
+};
+
+/** The keys of all texts that a rule needs. */
+export type LabelOf<Rule> = Rule extends readonly (infer Part)[]
+  ? LabelOf<Part>
+  :
+      | (Rule extends { readonly label: infer Label } ? Label : never)
+      | (Rule extends { readonly storedAs: infer Name extends string } ? `audit.field.${Name}` : never)
+      | (Rule extends { readonly fields: infer Table } ? LabelOf<Table[keyof Table]> : never)
+      | (Rule extends { readonly each: infer Entry } ? LabelOf<Entry> : never);
+
+/** Reads a default value as absent, so that a form which sends it (a sheet at 0.00) shows no change. */
+export const unless =
+  (usual: AuditValue) =>
+  (value: AuditValue): AuditValue | undefined =>
+    value === usual ? undefined : value;
+
+/** Rules for fields that many records have. */
+export const title = { audit: "text", label: "place.title" } as const;
+export const within = {
+  label: "audit.label.within",
+  fields: {
+    sites: { audit: "name", label: "audit.field.site" },
+    departments: { audit: "name", label: "audit.field.department" },
+  },
+} as const;

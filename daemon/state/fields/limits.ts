@@ -1,0 +1,145 @@
+// The fields of quotas, budgets, payers, rights and print rules. `field-table.ts` explains the entries.
+import type { GroupRights, Tick } from "#domain/limits/access-right.ts";
+import type { Budget } from "#domain/limits/budget.ts";
+import { toHoursText } from "#domain/limits/opening-hours.ts";
+import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import { budgetOwnerOf, type OwnedPayerSetting } from "#domain/limits/purse.ts";
+import type { Quota } from "#domain/limits/quota.ts";
+import { type FieldTable, within } from "./field-table.ts";
+
+export const quotaFields = {
+  owner: "internal",
+  limits: {
+    fields: {
+      pages: { audit: "number", storedAs: "pages" },
+      color: { audit: "number", storedAs: "colorPages" },
+      amount: { audit: "money", storedAs: "amount" },
+    },
+  },
+  span: { audit: "word", storedAs: "span" },
+  offered: [
+    { audit: "switch", storedAs: "offered", read: () => true },
+    { audit: "switch", storedAs: "paysBeyond", read: ({ beyond }) => beyond === "credit" },
+  ],
+  sheets: { audit: "switch", label: "quota.sheets" },
+  now: { audit: "switch", label: "quota.now" },
+  immediate: "internal",
+  zone: "internal",
+  version: "internal",
+} as const satisfies FieldTable<Quota>;
+
+export const budgetFields = {
+  owner: "internal",
+  pays: { audit: "switch", storedAs: "pays" },
+  groups: { audit: "name", storedAs: "groups" },
+  code: { audit: "name", storedAs: "accountingCode" },
+  unlimited: { audit: "switch", storedAs: "unlimited" },
+  refill: {
+    fields: {
+      way: { audit: "word", words: "budget.refill", label: "budget.refill" },
+      amount: [
+        { audit: "money", storedAs: "refillTo", read: (amount, { way }) => way === "fill-up" && amount },
+        { audit: "money", storedAs: "amount", read: (amount, { way }) => way !== "fill-up" && amount },
+      ],
+      ceiling: { audit: "money", storedAs: "ceiling" },
+      span: { audit: "word", storedAs: "span" },
+      zone: "internal",
+    },
+  },
+  share: {
+    fields: {
+      amount: { audit: "money", storedAs: "memberShare" },
+      span: { audit: "word", storedAs: "shareSpan" },
+      zone: "internal",
+    },
+  },
+  warnBelow: { audit: "money", storedAs: "warnBelow" },
+  within,
+  generation: "internal",
+  version: "internal",
+} as const satisfies FieldTable<Budget>;
+
+export const payerFields = {
+  owner: "internal",
+  pays: [
+    { audit: "word", storedAs: "payer", read: (pays) => (budgetOwnerOf(pays) ? "budget" : pays) },
+    { audit: "name", storedAs: "budget", read: (pays) => budgetOwnerOf(pays)?.name },
+  ],
+  forbidsCredit: { audit: "switch", storedAs: "forbidsCredit" },
+  generation: "internal",
+  version: "internal",
+} as const satisfies FieldTable<OwnedPayerSetting>;
+
+/** For a value of which "no" says something else than its absence. */
+const toWord = (tick: Tick): string => (tick === "never" ? tick : tick ? "yes" : "no");
+
+const ticks = <const Label extends string>(label: Label) =>
+  ({ key: { audit: "word", words: "right" }, each: { audit: "word", label, read: toWord } }) as const;
+
+export const rightsFields = {
+  all: ticks("right.printer.all"),
+  printerGroups: { each: ticks("right.printer.groups") },
+  printers: { key: { audit: "printer" }, each: ticks("right.printer") },
+  isOnlyNever: "internal",
+} as const satisfies FieldTable<GroupRights>;
+
+const ruleFields = {
+  id: "internal",
+  title: { audit: "text", label: "rule.title" },
+  off: { audit: "switch", label: "services.off" },
+  when: {
+    label: "rule.head.when",
+    fields: {
+      groups: { audit: "name", label: "rule.field.groups" },
+      departments: { audit: "name", label: "rule.field.departments" },
+      logins: { audit: "hidden", label: "rule.field.logins" },
+      queues: { audit: "name", label: "rule.field.queues" },
+      printers: { audit: "printer", label: "rule.field.printers" },
+      pagesOver: { audit: "number", label: "rule.field.pagesOver" },
+      colorPagesOver: { audit: "number", label: "rule.field.colorPagesOver" },
+      costOver: { audit: "money", label: "rule.field.costOver" },
+      color: { audit: "word", label: "admin.price.colored", read: toWord },
+      twoSided: { audit: "word", label: "admin.price.duplex", read: toWord },
+      size: { audit: "word", words: "price.size", label: "rule.field.size" },
+      format: { audit: "word", words: "report.format", label: "rule.field.format" },
+      title: { audit: "text", label: "rule.field.title" },
+      hours: { audit: "hours", label: "rule.field.hours", read: toHoursText },
+      sources: { audit: "word", words: "report.source", label: "rule.field.sources" },
+      label: { audit: "word", label: "audit.field.confidential", read: (label) => toWord(label !== "none") },
+      pagesLeftUnder: { audit: "number", label: "rule.field.pagesLeftUnder" },
+      colorPagesLeftUnder: { audit: "number", label: "rule.field.colorPagesLeftUnder" },
+      amountLeftUnder: { audit: "money", label: "rule.field.amountLeftUnder" },
+    },
+  },
+  action: {
+    fields: {
+      do: { audit: "word", words: "rule.do", label: "rule.head.action" },
+      message: { audit: "text", label: "rule.message" },
+      approver: {
+        fields: {
+          kind: { audit: "word", words: "rule.approver", label: "rule.approver" },
+          name: { audit: "hidden", label: "audit.label.approver" },
+        },
+      },
+      printer: { audit: "printer", label: "rule.field.printers" },
+      activity: { audit: "name", label: "rule.activity" },
+      permille: { audit: "permille", label: "rule.percent" },
+      diagonal: { audit: "switch", label: "rule.watermark.diagonal" },
+      to: { audit: "text", label: "rule.mail.to" },
+    },
+  },
+} as const satisfies FieldTable<Rule>;
+
+/** A rule without a title is told from the others by the end of its id. */
+const nameRule = ({ id, title }: Rule): string => title || `#${id.slice(-4)}`;
+
+export const ruleBookFields = {
+  rules: [
+    { audit: "text", label: "printer.tab.rules", read: (rules) => rules.map(nameRule) },
+    { key: { audit: "text" }, identify: (rule) => [rule.id, nameRule(rule)], each: { fields: ruleFields } },
+  ],
+  zone: "internal",
+  at: "internal",
+  by: "internal",
+  version: "internal",
+} as const satisfies FieldTable<RuleBook>;

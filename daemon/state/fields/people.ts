@@ -1,0 +1,147 @@
+// The fields of users, units, sources and sign-in services. `field-table.ts` explains the entries.
+import type { IdentityProvider } from "#domain/access/identity-provider.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
+import { freeTextFields, mapFields } from "#domain/people/person-fields.ts";
+import type { User } from "#domain/people/user.ts";
+import type { Source } from "#domain/people/user-source.ts";
+import { type FieldTable, title, unless, within } from "./field-table.ts";
+
+/** Whatever could identify the user is `hidden`. */
+export const userFields = {
+  roles: { audit: "word", storedAs: "roles" },
+  scope: {
+    fields: {
+      sites: { audit: "name", storedAs: "scopeSites" },
+      departments: { audit: "name", storedAs: "scopeDepartments" },
+    },
+  },
+  groups: { audit: "name", storedAs: "groups" },
+  department: { audit: "name", storedAs: "department" },
+  site: { audit: "name", storedAs: "site" },
+  activities: { audit: "name", storedAs: "activities" },
+  optionalActivities: { audit: "name", label: "audit.label.optional-activities" },
+  asksActivity: { audit: "switch", label: "admin.account.asksActivity" },
+  limited: { audit: "switch", storedAs: "limited" },
+  overdraft: { audit: "money", storedAs: "overdraft", read: unless(0) },
+  endsAt: { audit: "time", storedAs: "endsAt", read: unless(0) },
+  closed: { audit: "switch", label: "person.state.closed" },
+  kind: { audit: "word", words: "admin.account.kind", label: "admin.account.kind" },
+  release: {
+    audit: "word",
+    words: "admin.account.release",
+    label: "admin.account.release",
+    read: unless("default"),
+  },
+  language: { audit: "language", label: "audit.field.language" },
+  titlesHidden: { audit: "switch", label: "portal.mine.titles" },
+  moreTime: { audit: "hidden", label: "portal.mine.time" },
+  login: { audit: "hidden", label: "sign-in.login" },
+  logins: { audit: "hidden", label: "audit.field.logins" },
+  name: { audit: "hidden", label: "audit.field.name" },
+  email: { audit: "hidden", label: "audit.field.email" },
+  ...mapFields(freeTextFields, (name) => ({ audit: "hidden", label: `admin.account.${name}` }) as const),
+  password: { audit: "hidden", label: "audit.field.password" },
+  pin: { audit: "hidden", label: "audit.field.pin" },
+  cards: { audit: "hidden", label: "person.cards" },
+  code: { audit: "hidden", label: "person.secret.code" },
+  id: "internal",
+  realm: "internal",
+  enteredEmail: "internal",
+  slip: "internal",
+  setBy: "internal",
+  setWith: "internal",
+  subjects: "internal",
+  serviceGroups: "internal",
+  patron: "internal",
+  visit: "internal",
+  visitOffered: "internal",
+  visitPrinter: "internal",
+  visitSite: "internal",
+  listKeys: "internal",
+  former: "internal",
+  lastActivity: "internal",
+  sources: "internal",
+  leavingSince: "internal",
+  erasedAt: "internal",
+  returns: "internal",
+  notices: "internal",
+  mailed: "internal",
+  closedAt: "internal",
+  version: "internal",
+} as const satisfies FieldTable<User>;
+
+export const unitFields = {
+  kind: "internal",
+  name: "internal",
+  title,
+  comment: { audit: "text", label: "unit.comment" },
+  manager: { audit: "person", label: "unit.manager" },
+  source: { audit: "name", label: "unit.source" },
+  zone: { audit: "name", label: "unit.zone" },
+  boxes: { audit: "box", label: "unit.boxes" },
+  parents: { audit: "name", storedAs: "parents" },
+  department: { audit: "name", storedAs: "department" },
+  audience: { audit: "word", label: "unit.members" },
+  closed: { audit: "switch", label: "unit.closed" },
+  within,
+  namesErased: "internal",
+  version: "internal",
+} as const satisfies FieldTable<Unit>;
+
+/** Each kind of source has options of its own. Nested ones read as `login=uid, name=cn`. */
+function toOptionText(value: unknown): string {
+  if (typeof value !== "object" || value === null) return String(value);
+  if (Array.isArray(value)) return value.map(toOptionText).join(", ");
+  return Object.entries(value)
+    .map(([name, part]) => `${name}=${toOptionText(part)}`)
+    .join(", ");
+}
+
+export const sourceFields = {
+  name: "internal",
+  title,
+  kind: { audit: "word", words: "source.kind", label: "source.kind" },
+  order: { audit: "number", label: "audit.label.priority", read: unless(0) },
+  domains: { audit: "name", label: "source.domains" },
+  options: {
+    key: { audit: "word", words: "source" },
+    each: { audit: "text", label: "printer.tab.settings", read: toOptionText },
+  },
+  secret: { audit: "hidden", label: "field.secret" },
+  sealedKey: { audit: "hidden", label: "source.client" },
+  token: { audit: "hidden", label: "source.scim.token" },
+  paused: { audit: "switch", label: "source.state.paused" },
+  version: "internal",
+} as const satisfies FieldTable<Source>;
+
+export const providerFields = {
+  name: "internal",
+  title,
+  kind: { audit: "word", words: "services.kind", label: "services.kind" },
+  address: { audit: "text", label: "services.address" },
+  client: { audit: "name", label: "services.client" },
+  secret: { audit: "hidden", label: "services.secret" },
+  issuer: { audit: "name", label: "services.issuer" },
+  certificate: { audit: "hidden", label: "services.certificate" },
+  signOut: { audit: "text", label: "services.sign-out" },
+  signOutAnswer: { audit: "text", label: "services.register.after-sign-out" },
+  signsRequests: { audit: "switch", label: "services.signs" },
+  metadataAddress: { audit: "text", label: "services.metadata.source" },
+  metadataCertificate: { audit: "hidden", label: "audit.label.metadata-certificate" },
+  attribute: { audit: "name", label: "services.attribute" },
+  finds: { audit: "word", words: "services.finds", label: "services.finds" },
+  domain: { audit: "name", label: "services.domain" },
+  fence: { audit: "word", words: "services", label: "services.fenced" },
+  otherDomains: { audit: "name", label: "services.other-domains" },
+  groupsAttribute: { audit: "name", label: "services.groups" },
+  departmentAttribute: { audit: "name", label: "services.department" },
+  addsPeople: { audit: "switch", label: "services.adds" },
+  offered: { audit: "switch", label: "services.offered" },
+  operators: {
+    audit: "word",
+    label: "services.operators",
+    read: (word) => (word === "trusted" ? "yes" : "no"),
+  },
+  metadataRead: "internal",
+  version: "internal",
+} as const satisfies FieldTable<IdentityProvider>;

@@ -1,0 +1,47 @@
+// What follows from the table of a printer's fields: which are settings, how they are stored, what level they need.
+import type { Printer } from "#domain/printers/printing.ts";
+import { withoutEmpty } from "../decide/empty-fields.ts";
+import { printerFields } from "./printers.ts";
+
+export type PrinterSetting = {
+  [Field in keyof Printer]-?: (typeof printerFields)[Field] extends "internal" ? never : Field;
+}[keyof Printer];
+
+/** The settings that are on or off. */
+export type PrinterSwitch = {
+  [Field in PrinterSetting]: NonNullable<Printer[Field]> extends boolean ? Field : never;
+}[PrinterSetting];
+
+type Settings = Partial<Pick<Printer, PrinterSetting>>;
+
+/** An empty text or list, `false`, opening hours that list none, and `none` each remove their setting. */
+export type PrinterChange = Omit<Settings, "snmp" | "accounting"> & {
+  readonly [Field in "snmp" | "accounting"]?: NonNullable<Printer[Field]> | "none";
+};
+
+const printerSettings = Object.entries(printerFields).flatMap(([field, rule]) =>
+  rule === "internal" ? [] : [field as PrinterSetting],
+);
+
+/** Picks the settings that have a value, in the order of the table. */
+export function toStoredSettings(change: PrinterChange): Settings {
+  const { snmp, accounting, open } = change;
+  return withoutEmpty({
+    ...Object.fromEntries(printerSettings.map((field) => [field, change[field]])),
+    snmp: snmp !== "none" && snmp,
+    accounting: accounting !== "none" && accounting,
+    open: open?.hours.length !== 0 && open,
+  });
+}
+
+/** The feature level that the cluster needs before it stores these settings. */
+export function levelOfSettings(change: PrinterChange): number {
+  const stored = toStoredSettings(change);
+  return Math.max(...printerSettings.map((field) => (field in stored ? printerFields[field].level : 1)));
+}
+
+/** Picks the switches that are on. */
+export const pickSwitches = (printer: Printer): { [Field in PrinterSwitch]?: true } =>
+  Object.fromEntries(
+    printerSettings.filter((field) => printer[field] === true).map((field) => [field, true]),
+  );

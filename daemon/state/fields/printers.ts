@@ -1,0 +1,162 @@
+// The fields of printers, queues, copiers and terminals. `field-table.ts` explains the entries.
+import { type Hours, toHoursText } from "#domain/limits/opening-hours.ts";
+import type { Copier } from "#domain/printers/copier.ts";
+import type { Printer, Queue, Terminal } from "#domain/printers/printing.ts";
+import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
+import { type FieldRule, type FieldTable, title } from "./field-table.ts";
+
+/** Each setting also names the feature `level` that it needs, since an older box would drop or ignore it. */
+type PrinterTable = {
+  readonly [Field in keyof Printer]-?: FieldRule<NonNullable<Printer[Field]>, Printer> &
+    (string | { readonly level: number });
+};
+
+/** Every field that is not `internal` is a setting: `set-printer` takes it, and an undo restores it. */
+export const printerFields = {
+  name: "internal",
+  // A printer that is no device has a driver's name for an address.
+  uri: {
+    level: 1,
+    audit: "text",
+    label: "admin.printer.uri",
+    read: (uri: string) => (/^(?:simulated|counted):/.test(uri) ? undefined : uri),
+  },
+  price: { level: 1, audit: "price", storedAs: "price" },
+  title: { level: 1, ...title },
+  place: { level: 4, audit: "text", label: "devices.place" },
+  comment: { level: 1, audit: "text", label: "admin.printer.comment" },
+  site: { level: 2, audit: "name", storedAs: "site" },
+  groups: { level: 2, audit: "name", storedAs: "groups" },
+  open: {
+    level: 2,
+    fields: {
+      hours: {
+        audit: "hours",
+        label: "calendar.hours",
+        read: (hours: readonly Hours[]) => hours.map(toHoursText),
+      },
+      zone: "internal",
+    },
+  },
+  cleared: { level: 2, audit: "switch", storedAs: "cleared" },
+  pinNeeded: { level: 2, audit: "switch", storedAs: "pinNeeded" },
+  outOfService: { level: 5, audit: "switch", storedAs: "outOfService" },
+  snmp: {
+    level: 1,
+    label: "admin.printer.snmp",
+    fields: {
+      user: { audit: "text", label: "admin.printer.snmp.user" },
+      authentication: { audit: "name", label: "admin.printer.snmp.authentication" },
+      encrypts: { audit: "switch", label: "panel.field.tls" },
+      keys: { audit: "hidden", label: "audit.field.password" },
+    },
+  },
+  accounting: {
+    level: 3,
+    fields: {
+      make: { audit: "word", words: "panel.make", label: "printer.accounting" },
+      payers: { audit: "switch", label: "printer.accounting.payers" },
+      sealed: { audit: "hidden", label: "printer.accounting.code" },
+    },
+  },
+  version: "internal",
+  capabilities: "internal",
+  identity: "internal",
+  formerModel: "internal",
+  evidence: "internal",
+  countsNothing: "internal",
+} as const satisfies PrinterTable;
+
+export const queueFields = {
+  name: "internal",
+  title,
+  mode: { audit: "word", storedAs: "mode" },
+  leastStrength: { audit: "word", storedAs: "leastStrength" },
+  printers: { audit: "printer", storedAs: "printers" },
+  closed: { audit: "switch", storedAs: "closed" },
+  confidential: { audit: "switch", storedAs: "confidential" },
+  pausedSince: { audit: "switch", label: "source.state.paused", read: (since) => since !== false },
+  trustedComputers: { audit: "name", label: "queue.trusted" },
+  release: { audit: "word", words: "queue.release", label: "queue.release", otherwise: "manual" },
+  tell: { audit: "word", words: "audit.label.tell", label: "audit.label.tell" },
+  location: { audit: "text", label: "devices.place" },
+  notice: { audit: "text", label: "rule.message" },
+  raw: { audit: "switch", label: "admin.queue.files.raw" },
+  defaults: {
+    label: "admin.queue.defaults",
+    fields: {
+      color: { audit: "word", label: "rule.field.color" },
+      sides: { audit: "word", label: "orders.sides" },
+      options: {
+        key: { audit: "word", words: "option.name" },
+        each: { audit: "word", words: "option.finish", label: "option.title" },
+      },
+    },
+  },
+  driver: {
+    label: "admin.queue.driver.name",
+    fields: {
+      name: { audit: "name", label: "admin.printer.name" },
+      language: { audit: "name", label: "audit.field.language" },
+      colors: { audit: "word", label: "rule.field.color" },
+      commands: { audit: "hidden", label: "audit.label.commands" },
+      printers: {
+        audit: "printer",
+        label: "audit.field.printers",
+        read: (printers) => printers.map(({ name }) => name),
+      },
+    },
+  },
+  version: "internal",
+} as const satisfies FieldTable<Queue>;
+
+export const copierFields = {
+  name: "internal",
+  title,
+  address: { audit: "name", label: "admin.copier.address" },
+  terminal: { audit: "name", label: "admin.copier.terminal" },
+  printer: { audit: "printer", label: "admin.copier.machine" },
+  interface: { audit: "word", words: "admin.copier.interface", label: "admin.copier.interface" },
+  profile: { audit: "name", label: "admin.copier.profile" },
+  module: { audit: "name", label: "admin.copier.module" },
+  price: { audit: "price", label: "audit.field.price" },
+  box: { audit: "box", label: "admin.copier.box" },
+  ignoreScans: { audit: "switch", label: "admin.copier.ignore-scans" },
+  sitePaysRunOn: { audit: "switch", label: "admin.copier.site-pays-run-on" },
+  panel: {
+    label: "panel.title",
+    fields: {
+      make: { audit: "word", words: "panel.make", label: "panel.make" },
+      cards: { audit: "word", words: "panel.cards", label: "panel.cards" },
+      secretHash: { audit: "hidden", label: "panel.field.secret" },
+      trial: "internal",
+    },
+  },
+  movedAt: "internal",
+  trial: "internal",
+  found: "internal",
+  version: "internal",
+} as const satisfies FieldTable<Copier>;
+
+export const terminalFields = {
+  name: "internal",
+  printers: { audit: "printer", label: "audit.field.printers" },
+  version: "internal",
+} as const satisfies FieldTable<Terminal>;
+
+export const readerProfileFields = {
+  name: "internal",
+  form: {
+    fields: {
+      cutStart: { audit: "number", label: "audit.label.cut-start" },
+      cutEnd: { audit: "number", label: "audit.label.cut-end" },
+      written: { audit: "word", words: "card-form", label: "audit.label.written" },
+      bits: { audit: "number", label: "audit.label.bits" },
+      reverse: { audit: "switch", label: "panel.cards.reversed" },
+      dropParity: { audit: "switch", label: "card-form.parity" },
+      keepBits: { audit: "number", label: "audit.label.keep-bits" },
+      write: { audit: "word", words: "card-form", label: "audit.label.write" },
+      digits: { audit: "number", label: "audit.label.digits" },
+    },
+  },
+} as const satisfies FieldTable<ReaderProfile>;

@@ -1,0 +1,144 @@
+// Tests that the audit shows every field that an operator edits, with its values, and never a secret.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ErasedPeople, hashUserIdentifiers, withoutDueData } from "#books/index.ts";
+import { toHashedForm } from "#books/personal-data/personal-fields.ts";
+import type { UserId } from "#domain/ids.ts";
+import type { AuditRow } from "#domain/money/ledger.ts";
+import { defaultRetention } from "#domain/people/personal-data-retention.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { dayMs } from "#domain/time-units.ts";
+import { describeAuditDetails } from "#features/reports/audit/change-details.ts";
+import type { Command } from "#state/commands.ts";
+import { transactionLimits } from "#state/decide/store-limits.ts";
+import { auditedRecords } from "#state/fields/audited-records.ts";
+import { keys } from "#state/storage/keys.ts";
+import { partial } from "#test/fakes/partial.ts";
+import { createSchool, hall, operator } from "../school.ts";
+import type { World } from "../world.ts";
+import { type Step, steps } from "./every-field.ts";
+
+/** Executes the steps, and returns their audit rows. */
+function execute(world: World, ...commands: readonly Step[]): AuditRow[] {
+  const first = world.rows.length;
+  const refused = commands.flatMap(([name, input]) => {
+    const outcome = world.execute({ name, by: operator, ...input } as Command);
+    return isRefusal(outcome) ? [`${name}: ${JSON.stringify(outcome)}`] : [];
+  });
+  assert.deepEqual(refused, []);
+  return world.rows.slice(first).filter((row) => row.kind === "audit");
+}
+
+type Reader = Parameters<typeof describeAuditDetails>[1];
+const accounting = partial<Reader["accounting"]>({ query: () => undefined as never });
+
+const describe = (rows: readonly AuditRow[], language: "en" | "fr"): string[] =>
+  rows
+    .flatMap((row) => describeAuditDetails(row, { accounting, currency: "EUR", zone: "UTC", language }))
+    .map((line) => line.replaceAll(/\s/g, " "));
+
+const setHall = (change: object): Step => [
+  "set-printer",
+  { printer: hall, uri: "ipp://hall/ipp/print", ...change },
+];
+
+/** Their own commands, which have other acts, change these. A directory changes the first two, and a restore the last. */
+const changedElsewhere = [
+  "user changed: closed",
+  "user changed: cards",
+  "user changed: code",
+  "nightly backup set: paused",
+];
+
+test("an operator changes every field of every record, and the audit holds each change but no secret", () => {
+  const rows = execute(createSchool(), ...steps);
+  const missing = auditedRecords
+    .filter(({ acts }) => !acts.includes("user added"))
+    .flatMap(({ acts, fields }) => {
+      const own = rows.filter((row) => acts.some((act) => act === row.act));
+      const found = new Set(own.flatMap(({ changes = [] }) => changes.map(({ field }) => field)));
+      return fields.flatMap(({ name }) => (found.has(name) ? [] : [`${acts[0]}: ${name}`]));
+    });
+  assert.deepEqual(missing, changedElsewhere);
+  assert.doesNotMatch(JSON.stringify(rows.map(({ changes }) => changes)), /private/);
+  for (const language of ["en", "fr"] as const)
+    for (const line of describe(rows, language)) assert.doesNotMatch(line, /undefined|NaN|\[object|[{}]/);
+});
+
+test("an auditor reads opening hours, rights, prices and rules in their language, and a password as changed", () => {
+  const rows = execute(createSchool(), ...steps);
+  const expected = {
+    en: [
+      "Opening hours: none → Mon Tue 8:00 – 18:30",
+      "SNMP version 3 › Password: changed",
+      "When a card is shown: show the list → print everything",
+      "Printer (hall, Print in colour): none → no",
+      "Next prices › Special paper, extra per sheet (Card): none → €0.07",
+      "If › Number of pages (Large jobs): none → 4",
+    ],
+    fr: ["Horaires : aucun → lun. mar. 8 h – 18 h 30", "Mot de passe : modification"],
+  };
+  for (const language of ["en", "fr"] as const) {
+    const lines = describe(rows, language);
+    assert.deepEqual(
+      expected[language].filter((line) => !lines.includes(line)),
+      [],
+    );
+  }
+});
+
+test("saving a printer unchanged shows no change, and removing it shows what was lost", () => {
+  const world = createSchool();
+  const [, again, removed] = execute(
+    world,
+    setHall({ place: "Attic" }),
+    setHall({ place: "Attic", pinNeeded: false, groups: [] }),
+    ["remove-printer", { printer: hall, usedBy: [] }],
+  );
+  assert.equal(again?.changes, undefined);
+  assert.deepEqual(removed?.changes?.at(-1), { field: "place", before: "Attic" });
+});
+
+test("while the cluster has boxes of level 4, a row holds only the fields that they know", () => {
+  const world = createSchool();
+  execute(world, setHall({}));
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 4 }]]));
+  const [row] = execute(world, setHall({ comment: "Call Zoe Quartz", pinNeeded: true }));
+  assert.deepEqual(row?.changes, [{ field: "pinNeeded", after: true }]);
+});
+
+test("a typed value is erased with the person that it names, and expires with the log, under the same hash", () => {
+  const world = createSchool();
+  const [, written] = execute(
+    world,
+    setHall({}),
+    setHall({ place: "Attic", comment: "Call zquartz", site: "North" }),
+  );
+  const row = { ...written, salt: "salt", erasableFields: true } as AuditRow;
+  const user = "zoe" as UserId;
+  const marks = hashUserIdentifiers("salt", { user, logins: ["zquartz"], names: [] });
+  const clean = (erased: ErasedPeople, days: number) => {
+    const cleaned = withoutDueData(
+      row,
+      { retention: defaultRetention, erased, now: row.at + days * dayMs },
+      true,
+    );
+    assert.deepEqual(toHashedForm(cleaned), toHashedForm(row));
+    return (cleaned as AuditRow).changes?.map(({ after }) => after);
+  };
+  assert.deepEqual(clean(new ErasedPeople([{ user, at: 9e12, marks }]), 0), ["Attic", "", "North"]);
+  assert.deepEqual(clean(new ErasedPeople([]), defaultRetention.log + 1), ["", "", "North"]);
+});
+
+test("a row for 2,000 new rules fits into a record, and counts the changes that it leaves out", () => {
+  const rules = Array.from({ length: 2_000 }, (_, n) => ({
+    id: `r${n}`,
+    when: { pagesOver: n },
+    action: { do: "black" },
+  }));
+  const rows = execute(createSchool(), ["set-rules", { rules, zone: "UTC" }]);
+  assert.ok(JSON.stringify(rows).length < transactionLimits.valueLength);
+  const lines = describe(rows, "en");
+  const omitted = 1 + 2 * rules.length - (lines.length - 1);
+  assert.equal(lines.at(-1), `And ${omitted.toLocaleString("en")} more changes`);
+});
