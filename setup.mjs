@@ -1,12 +1,11 @@
 #!/usr/bin/env node
 // Installs what a fresh clone lacks, then runs a script under the pinned Node 24. Plain JavaScript for any
-// Node ≥ 18, because nothing is installed yet when it starts. Usage: `node setup.mjs [--tools] [--pages] --
-// SCRIPT [ARGS…]`. Through a link named quoin (package.json "bin"), `quoin [ARGS…]` runs the command line and
-// `quoin demo [-- OPTIONS…]` the demo. --tools also installs the packages for checking and testing; --pages
-// first builds webui/, which has its own packages. When Quoin is installed under node_modules, npm manages
-// the packages and `built/` is run (image/npm-package.ts). Whether anything is missing is decided by
-// comparing package-lock.json with node_modules/.package-lock.json, which needs no network and also works
-// after a manual `npm install`.
+// Node ≥ 18, because nothing is installed yet when it starts. Usage: `node setup.mjs [OPTIONS…] -- SCRIPT
+// [ARGS…]`. Through a link named quoin (package.json "bin"), `quoin [ARGS…]` runs the command line and
+// `quoin demo [-- OPTIONS…]` the demo. When Quoin is installed under node_modules, npm manages the packages
+// and `built/` is run (image/npm-package.ts). Whether anything is missing is decided by comparing
+// package-lock.json with node_modules/.package-lock.json, which needs no network and also works after a
+// manual `npm install`.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
@@ -25,18 +24,36 @@ const pinnedNode = findNode();
  */
 const compileCache = join(product, "node_modules", ".cache", "node");
 
-main(process.argv.slice(2));
+const knownOptions = [
+  "--tools", // also installs the packages for checking and testing
+  "--page-tools", // also installs those of webui/
+  "--pages", // installs those of webui/, and builds the pages as they are delivered
+  "--quick-pages", // the same with less compression
+];
 
-function main(argv) {
-  const { tools, pages, script, args } = parseArguments(argv);
+await main(process.argv.slice(2));
+
+async function main(argv) {
+  const { options, script, args } = parseArguments(argv);
   if (process.platform !== "linux" || !["x64", "arm64"].includes(process.arch)) {
     exitWithError(
       `Quoin runs on Linux on x64 or arm64 processors; this is ${process.platform} on ${process.arch}.`,
     );
   }
   if (isCheckout) {
-    install(root, tools);
-    if (pages) buildPages();
+    const needsWebui = options.some((option) => option !== "--tools");
+    const [failure] = (
+      await Promise.all([
+        install(root, options.includes("--tools")),
+        needsWebui && install(join(root, "webui"), false),
+      ])
+    ).filter(Boolean);
+    if (failure)
+      exitWithError(
+        `Quoin's packages could not be installed (${failure}). This needs the network once; run the same command again when it is there.`,
+      );
+    if (options.includes("--pages")) buildPages();
+    if (options.includes("--quick-pages")) buildPages("--quick");
   } else {
     if (!existsSync(pinnedNode))
       exitWithError(
@@ -57,10 +74,9 @@ function findNode() {
 
 function parseArguments(argv) {
   if (basename(process.argv[1]) === "quoin") {
-    if (argv[0] !== "demo") return { tools: false, pages: false, script: "daemon/main.ts", args: argv };
+    if (argv[0] !== "demo") return { options: [], script: "daemon/main.ts", args: argv };
     return {
-      tools: false,
-      pages: true,
+      options: ["--quick-pages"],
       script: "daemon/demo.ts",
       args: argv.slice(argv[1] === "--" ? 2 : 1),
     };
@@ -68,35 +84,27 @@ function parseArguments(argv) {
   const split = argv.indexOf("--");
   const options = argv.slice(0, Math.max(split, 0));
   const script = argv[split + 1];
-  if (
-    split < 0 ||
-    script === undefined ||
-    options.some((option) => option !== "--tools" && option !== "--pages")
-  ) {
+  if (split < 0 || script === undefined || options.some((option) => !knownOptions.includes(option))) {
     exitWithError(
-      "Usage: node setup.mjs [--tools] [--pages] -- SCRIPT [ARGS…]   (npm run demo, npm test and the other npm scripts call it)",
+      `Usage: node setup.mjs [${knownOptions.join("] [")}] -- SCRIPT [ARGS…]   (npm run demo, npm test and the other npm scripts call it)`,
       2,
     );
   }
-  return {
-    tools: options.includes("--tools"),
-    pages: options.includes("--pages"),
-    script,
-    args: argv.slice(split + 2),
-  };
+  return { options, script, args: argv.slice(split + 2) };
 }
 
-/** Installs the packages of a folder's package.json, unless they are all present. */
-function install(folder, tools) {
+/** Installs the packages of a folder's package.json, unless they are all present. Returns why it could not. */
+async function install(folder, tools) {
   const locked = readLockedPackages(folder, "package-lock.json");
   if (locked === undefined)
     exitWithError(
       `${join(folder, "package-lock.json")} is missing or not readable: take it from the repository again.`,
     );
   const present = readLockedPackages(folder, "node_modules/.package-lock.json") ?? {};
+  const hasNode = () => folder !== root || existsSync(pinnedNode);
   const pinned =
     locked[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version &&
-    existsSync(pinnedNode);
+    hasNode();
   const isSatisfied = ([path, entry]) =>
     path === "" ||
     entry.optional === true ||
@@ -123,19 +131,16 @@ function install(folder, tools) {
   // Do not use `npm ci`: it refuses a lock file that lists platform-specific packages which the registry
   // lacks. npm's output goes to standard error, so that standard output stays free for the script that runs
   // afterwards.
-  const npmRun = spawnSync(program, [...npmArgs, ...flags], {
+  const npmRun = spawn(program, [...npmArgs, ...flags], {
     cwd: folder,
     stdio: ["ignore", 2, 2],
     env: cleanEnvironment(),
   });
-  if (npmRun.status !== 0 || !existsSync(pinnedNode)) {
-    const reason =
-      npmRun.error?.message ??
-      (npmRun.status === 0 ? `${nodePackage} did not arrive` : `npm ended with code ${npmRun.status}`);
-    exitWithError(
-      `Quoin's packages could not be installed (${reason}). This needs the network once; run the same command again when it is there.`,
-    );
-  }
+  const failure = await new Promise((resolve) => {
+    npmRun.on("error", (error) => resolve(error.message));
+    npmRun.on("exit", (code) => resolve(code !== 0 && `npm ended with code ${code}`));
+  });
+  return failure || (!hasNode() && `${nodePackage} did not arrive`);
 }
 
 /**
@@ -152,9 +157,8 @@ function lacksNewOptional(folder, locked, present) {
 }
 
 /** Builds the web pages; does nothing if they are up to date. */
-function buildPages() {
-  install(join(root, "webui"), false);
-  const built = spawnSync(pinnedNode, [join(root, "webui/build.ts")], {
+function buildPages(...options) {
+  const built = spawnSync(pinnedNode, [join(root, "webui/build.ts"), ...options], {
     stdio: ["ignore", 2, 2],
     env: scriptEnvironment(),
   });

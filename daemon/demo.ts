@@ -34,6 +34,8 @@ const { values: options } = parseArgs({
     json: { type: "boolean", default: false },
     /** Makes the box reachable from the local network. */
     lan: { type: "boolean", default: false },
+    /** The script that builds a checkout's pages, on another core while the history is written. */
+    "page-builder": { type: "string" },
   },
 });
 const printLine = (line: string): void =>
@@ -46,6 +48,7 @@ const data = await mkdtemp(join(tmpdir(), "quoin-demo-"));
 // A box refuses to keep backups in its own data directory, so the school's box gets a folder beside them.
 const boxData = options.once ? data : join(data, "box");
 const box = new DemoBox(boxData, process.execPath, printLine);
+if (options["page-builder"]) box.buildPages(options["page-builder"]);
 const servers = new AsyncDisposableStack();
 const directory = new DemoDirectory();
 try {

@@ -5,6 +5,7 @@ import { enableCompileCache, flushCompileCache } from "node:module";
 import { join } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
+import { readEnvironment } from "#config/environment.ts";
 import type { Listen } from "#config/index.ts";
 import type { Box, BoxOptions } from "./box.ts";
 import type { Settings } from "./cli/context.ts";
@@ -117,7 +118,7 @@ function stopBox(box: Box): Promise<void> {
 
 /** Parses the options of `quoin run`. Returns an error message if they are invalid. */
 async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | string> {
-  const { parseListen, readEnvironment } = await import("#config/index.ts");
+  const { parseListen } = await import("#config/index.ts");
   const text = { type: "string" } as const;
   try {
     const { values } = parseArgs({
@@ -145,21 +146,23 @@ async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | st
 }
 
 async function runCommandLine(args: readonly string[]): Promise<number> {
-  const [{ runCli }, { default: about }] = await Promise.all([
-    import("./cli/index.ts"),
-    import("#package.json", { with: { type: "json" } }),
-  ]);
+  const { default: about } = await import("#package.json", { with: { type: "json" } });
+  // The version needs neither the commands nor their texts, which take most of a command's time to load.
+  if (args.length === 1 && args[0] === "--version") {
+    process.stdout.write(`${about.version}\n`);
+    return 0;
+  }
+  const { runCli } = await import("./cli/index.ts");
   return runCli(args, {
     stdin: process.stdin,
     stdout: process.stdout,
     stderr: process.stderr,
     clock: systemClock,
     random: systemRandom,
-    locale: await detectLocale(),
+    locale: detectLocale(),
     version: about.version,
     nodeVersion: process.version,
-    // Imported lazily, because most commands are given their data directory and never need the settings.
-    dataDirectory: async () => (await import("#config/index.ts")).readEnvironment().dataDirectory,
+    dataDirectory: async () => readEnvironment().dataDirectory,
     settings: loadSettings,
     restore: async (file, data, options) => (await import("./box.ts")).restoreBox(file, data, options),
   });
@@ -169,9 +172,9 @@ async function runCommandLine(args: readonly string[]): Promise<number> {
  * Detects the user's locale. Node uses the first of LC_ALL, LC_MESSAGES and LANG that is set, and yields
  * "und" if that one is empty.
  */
-async function detectLocale(): Promise<string> {
+function detectLocale(): string {
   const { locale } = Intl.DateTimeFormat().resolvedOptions();
-  return locale === "und" ? (await import("#config/index.ts")).readEnvironment().locale : locale;
+  return locale === "und" ? readEnvironment().locale : locale;
 }
 
 /** Loads the settings that the box would start with, for `quoin doctor`. */

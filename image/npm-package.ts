@@ -1,5 +1,6 @@
 // Writes `built/`, the tree that the npm package holds: the product with types stripped, its built pages, and
-// the bundled daemon. Needed because Node does not strip types below node_modules.
+// the bundled daemon. Needed because Node does not strip types below node_modules. npm's script `prepare` runs this
+// only when npm packs a folder, whose path it then names. A linked folder, as for `npx quoin`, runs its sources.
 import { existsSync } from "node:fs";
 import { copyFile, cp, glob, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { stripTypeScriptTypes } from "node:module";

@@ -1,11 +1,14 @@
-// Builds the web pages if their sources have changed, and prints nothing otherwise.
+// Builds the web pages if their sources have changed, and prints nothing otherwise. `--quick` makes the same
+// pages with the lightest compression, because the strongest takes longer than all the rest.
 import { createHash } from "node:crypto";
 import { glob, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompress, gzipSync } from "node:zlib";
+import { brotliCompress, constants, gzipSync } from "node:zlib";
 
 const root = join(import.meta.dirname, "..");
+const isQuick = process.argv.includes("--quick");
+/** Holds the hash of the sources, with a suffix after a quick build. */
 const stampFile = join(import.meta.dirname, "dist", ".stamp");
 /** Globs of the files that the pages are built from. */
 const sources = [
@@ -22,8 +25,16 @@ const sources = [
 ];
 
 const sourceHash = await hashSources();
-if ((await readFile(stampFile, "utf8").catch(() => "")) !== sourceHash) {
+const stamp = await readFile(stampFile, "utf8").catch(() => "");
+const wantedStamp = isQuick ? `${sourceHash} quick` : sourceHash;
+if (stamp !== wantedStamp && stamp !== sourceHash) {
   process.stderr.write("quoin: building the pages (only this once)\n");
+  if (!stamp.startsWith(sourceHash)) await buildPages();
+  await compressAssets();
+  await writeFile(stampFile, wantedStamp);
+}
+
+async function buildPages(): Promise<void> {
   const [{ build }, { buildConfigOf, pages }, { buildHelp }] = await Promise.all([
     import("vite"),
     import("./vite.config.ts"),
@@ -31,8 +42,6 @@ if ((await readFile(stampFile, "utf8").catch(() => "")) !== sourceHash) {
   ]);
   for (const page of pages) await build(buildConfigOf(page));
   await buildHelp(join(import.meta.dirname, "dist"));
-  await compressAssets();
-  await writeFile(stampFile, sourceHash);
 }
 
 /**
@@ -42,12 +51,13 @@ if ((await readFile(stampFile, "utf8").catch(() => "")) !== sourceHash) {
 async function compressAssets(): Promise<void> {
   const assets = join(import.meta.dirname, "dist", "assets");
   const names = await Array.fromAsync(glob("*.{js,css}", { cwd: assets }));
+  const params = { [constants.BROTLI_PARAM_QUALITY]: isQuick ? 1 : constants.BROTLI_MAX_QUALITY };
   await Promise.all(
     names.map(async (name) => {
       const file = join(assets, name);
       const bytes = await readFile(file);
-      await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
-      await writeFile(`${file}.br`, await promisify(brotliCompress)(bytes));
+      await writeFile(`${file}.gz`, gzipSync(bytes, { level: isQuick ? 1 : 9 }));
+      await writeFile(`${file}.br`, await promisify(brotliCompress)(bytes, { params }));
     }),
   );
 }

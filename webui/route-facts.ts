@@ -9,10 +9,11 @@ import type { FieldLimits, RouteFacts } from "./shared/route-table.ts";
 /** Creates the plugin for one app: admin, portal or kiosk. */
 export const routeFactsPlugin = (app: string): Plugin => ({
   name: "quoin-route-facts",
-  load: (id) =>
-    id.endsWith("/shared/route-table.ts")
-      ? `export const routeTable = ${JSON.stringify(buildRouteTable(readAppSources(app).join("\n")))};`
-      : null,
+  load: {
+    filter: { id: /\/shared\/route-table\.ts$/ },
+    handler: () =>
+      `export const routeTable = ${JSON.stringify(buildRouteTable(readAppSources(app).join("\n")))};`,
+  },
 });
 
 const limitLookup = /\b(minLength|maxLength|maximum|maxItems)Of\(\s*"([^"]+)",\s*"([^"]+)"/g;

@@ -65,6 +65,9 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     rolldownOptions: {
       input: join(webRoot, page),
+      checks: { pluginTimings: false },
+      // Reads only the icons and components that a page imports, of the thousands that their packages list.
+      experimental: { lazyBarrel: true },
       output: {
         codeSplitting: {
           groups: page === "admin/index.html" ? [firstViewChunk, commonChunk] : [firstViewChunk],

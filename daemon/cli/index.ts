@@ -85,7 +85,7 @@ const globalOptions = {
 };
 
 /** In the order of `--help`. */
-const commands = [
+export const commands = [
   // daemon/main.ts runs a box if `run` is the first word.
   command("run", { run: () => Promise.reject(usageError("cli.usage.run")) }),
   userCommands,

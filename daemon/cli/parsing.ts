@@ -46,20 +46,17 @@ export function declareSyntax(
 ): Argv {
   const { language } = runner;
   const { verbs = [], missingVerb = "cli.usage.verb", extraWord } = parent;
-  const translate = (help: Help): string =>
-    typeof help === "string" ? fill(language, help, {}) : help(sayIn(language));
   for (const [name, { parts }] of listOptions(parent)) {
-    const syntax = { ...parts.syntax, describe: parts.help && translate(parts.help) };
+    const syntax = { ...parts.syntax, describe: parts.help && translateHelp(language, parts.help) };
     if (positionalsOf(parent.usage).includes(name)) cli.positional(name, syntax as PositionalOptions);
     else cli.option(name, syntax);
   }
   for (const verb of verbs) {
-    const { usage, alias, help, run } = verb;
-    const words = isDefault(verb) ? path : [...path, usage.replace(/ .*/, "")];
+    const { usage, alias, run } = verb;
     cli.command(
       alias ? [usage, alias] : usage,
-      translate(help ?? helpKeyOf(words)),
-      (below) => declareSyntax(below, verb, runner, words),
+      describeCommand(language, verb, path),
+      (below) => declareSyntax(below, verb, runner, wordsOf(verb, path)),
       run &&
         ((typed) =>
           runner.run(typed as Globals, async (context) =>
@@ -72,10 +69,22 @@ export function declareSyntax(
       const name = words[path.length];
       if (name !== undefined) throw new UsageError(fill(language, extraWord, { name }));
     }, true);
-  return parent.run || verbs.some(isDefault) ? cli : cli.demandCommand(1, translate(missingVerb));
+  return parent.run || verbs.some(isDefault)
+    ? cli
+    : cli.demandCommand(1, translateHelp(language, missingVerb));
 }
 
 const isDefault = ({ usage }: Command): boolean => usage.startsWith("$0");
+
+/** Returns the words that name a command below `path`, such as `user add`. */
+export const wordsOf = (verb: Command, path: readonly string[]): readonly string[] =>
+  isDefault(verb) ? path : [...path, verb.usage.replace(/ .*/, "")];
+
+export const translateHelp = (language: Language, help: Help): string =>
+  typeof help === "string" ? fill(language, help, {}) : help(sayIn(language));
+
+export const describeCommand = (language: Language, verb: Command, path: readonly string[]): string =>
+  translateHelp(language, verb.help ?? helpKeyOf(wordsOf(verb, path)));
 
 function helpKeyOf(words: readonly string[]): Help {
   const key = `cli.help.${words.join(".")}`;

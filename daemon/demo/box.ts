@@ -3,6 +3,7 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
+import { flushCompileCache } from "node:module";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -39,6 +40,7 @@ export class DemoBox {
   readonly #printLine: PrintLine;
   #process: ChildProcess | undefined;
   #ready: BoxAddresses | undefined;
+  #pagesBuilt: Promise<number | null> | undefined;
 
   /** `node` is the path of the Node.js executable that runs the box. */
   constructor(data: string, node: string, printLine: PrintLine) {
@@ -48,8 +50,17 @@ export class DemoBox {
     this.#printLine = printLine;
   }
 
+  /** Begins to build the pages, for which `start` then waits. */
+  buildPages(script: string): void {
+    const builder = spawn(this.#node, [script, "--quick"], { stdio: ["ignore", 2, 2] });
+    this.#pagesBuilt = new Promise((resolve) => builder.once("exit", resolve));
+  }
+
   /** Starts the box, listening on free ports of `host`. */
   async start(settings: string, host = "127.0.0.1"): Promise<void> {
+    // The box then need not compile again what this process has loaded.
+    flushCompileCache();
+    if (this.#pagesBuilt && (await this.#pagesBuilt) !== 0) throw new Error("the pages could not be built");
     const config = join(this.data, "quoin.yaml");
     await writeFile(config, settings);
     const args = [

@@ -85,7 +85,11 @@ const libraryRules: readonly IForbiddenRuleType[] = [
     comment:
       "Import cluster, devices and config by their index.ts, and export there what you need. Only tests may import their other files.",
     from: { path: "^(daemon|cluster|devices|config|webui|image)/([^/]+)" },
-    to: { path: "^(cluster|devices|config)/", pathNot: ["^$1/", "^(cluster|devices|config)/index\\.ts$"] },
+    to: {
+      path: "^(cluster|devices|config)/",
+      // A command reads the environment without loading the settings' schema.
+      pathNot: ["^$1/", "^(cluster|devices|config)/index\\.ts$", "^config/environment\\.ts$"],
+    },
   },
   {
     name: "device-drivers-are-independent",

@@ -7,7 +7,7 @@ import { configSchema } from "#config/schema.ts";
 import { contract } from "#contract.ts";
 import { buildOpenApiDocument } from "#http/openapi.ts";
 import type { ApiDocument, Schema } from "#http/openapi-document.ts";
-import { helpPage, wordsOf } from "#webui/help/reference/commands.ts";
+import { helpPage, wordsOf } from "#test/daemon/cli/help-page.ts";
 
 export interface Interface {
   readonly api: Pick<ApiDocument, "paths" | "components">;

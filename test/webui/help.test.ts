@@ -21,8 +21,8 @@ import { languages } from "#words/index.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
 const help = join(import.meta.dirname, "../../webui/help");
-const fr = await readManual("fr", await generateReferences("fr"));
-const en = await readManual("en", await generateReferences("en"));
+const fr = await readManual("fr", generateReferences("fr"));
+const en = await readManual("en", generateReferences("en"));
 const { pages, records, findHelp } = await loadConsolePages();
 /** Size limit for the pictures, which every clone and appliance image has to carry. */
 const maxPictureBytes = 4_000_000;

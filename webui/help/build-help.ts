@@ -12,11 +12,7 @@ export async function buildHelp(dist: string): Promise<void> {
   const html = await readFile(shellFile, "utf8");
   await rm(shellFile);
   for (const language of languages)
-    await writeManual(
-      join(dist, "help"),
-      { html },
-      await readManual(language, await generateReferences(language)),
-    );
+    await writeManual(join(dist, "help"), { html }, await readManual(language, generateReferences(language)));
 }
 
 async function writeManual(

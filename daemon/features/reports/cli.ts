@@ -13,8 +13,7 @@ import {
 } from "#domain/reports/report.ts";
 import { mailSpans } from "#domain/reports/report-mail.ts";
 import { formatReportRow } from "./cells.ts";
-import { generateReportFile } from "./files.ts";
-import { maxPdfRows } from "./long-report.ts";
+import { generateReportFile, maxPdfRows } from "./files.ts";
 import type { ReportMailView } from "./routes/report-mails.ts";
 import type { ReportTable } from "./table.ts";
 

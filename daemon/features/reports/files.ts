@@ -14,6 +14,9 @@ export const reportMediaTypes: Readonly<Record<ReportFormat, string>> = {
   pdf: "application/pdf",
 };
 
+/** Row limit of a PDF. A longer one takes minutes to lay out, and nobody would read it on paper. */
+export const maxPdfRows = 2_000;
+
 export interface ReportFileRequest {
   /** The report, with only its first page of rows. */
   readonly table: ReportTable;

@@ -7,13 +7,10 @@ import { toFileName } from "#words/file-name.ts";
 import type { Language } from "#words/index.ts";
 import { say } from "#words/say.ts";
 import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
-import type { MoreRows, ReportFileRequest } from "./files.ts";
+import { type MoreRows, maxPdfRows, type ReportFileRequest } from "./files.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { getReportSiteName } from "./site-name.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
-
-/** Row limit of a PDF. A longer one takes minutes to lay out, and nobody would read it on paper. */
-export const maxPdfRows = 2_000;
 
 /** Number of rows held in memory at a time while a file is generated. */
 const rowsPerBatch = 1_000;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { helpPage } from "#webui/help/reference/commands.ts";
+import { helpPage } from "#test/daemon/cli/help-page.ts";
 import { catalogues } from "#words/catalogues.ts";
 import type { Key } from "#words/en.ts";
 import { languages, say } from "#words/index.ts";

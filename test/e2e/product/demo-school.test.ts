@@ -53,11 +53,15 @@ after(async () => {
 async function startSchool(): Promise<School> {
   const directory = await newDirectory();
   const { NODE_TEST_CONTEXT: _outer, ...env } = process.env;
-  const demo = spawn(process.execPath, ["setup.mjs", "--pages", "--", "daemon/demo.ts"], {
-    cwd: root,
-    env: { ...env, TMPDIR: directory },
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const demo = spawn(
+    process.execPath,
+    ["setup.mjs", "--page-tools", "--", "daemon/demo.ts", "--page-builder", "webui/build.ts"],
+    {
+      cwd: root,
+      env: { ...env, TMPDIR: directory },
+      stdio: ["ignore", "pipe", "inherit"],
+    },
+  );
   started.push({ directory, demo });
   let output = "";
   for await (const line of createInterface({ input: demo.stdout as NodeJS.ReadableStream })) {

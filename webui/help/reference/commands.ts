@@ -1,106 +1,36 @@
-// Generates the manual's command reference from the output of `quoin … --help`, so that the two cannot
-// differ.
-import { Readable, Writable } from "node:stream";
+// Generates the manual's command reference from the declarations that `quoin … --help` shows, so that the two
+// cannot differ.
 import type { Language } from "#words/index.ts";
-import type { Io } from "../../../daemon/cli/context.ts";
-import { runCli } from "../../../daemon/cli/index.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { type Command, positionalsOf } from "../../../daemon/cli/command.ts";
+import { commands } from "../../../daemon/cli/index.ts";
+import { describeCommand, translateHelp, wordsOf } from "../../../daemon/cli/parsing.ts";
 
-interface Entry {
-  readonly name: string;
-  readonly text: string;
+export function commandReference(language: Language): string {
+  const sections = commands
+    .filter(({ usage }) => usage !== "run")
+    .map((noun) => {
+      const { usage, verbs = [] } = noun;
+      const path = wordsOf(noun, []);
+      return [
+        `### ${path[0]} <a id="command-${path[0]}"></a>`,
+        "",
+        ...(verbs.length > 0 ? [`${describeCommand(language, noun, [])}.`, ""] : []),
+        ...(usage === path[0] ? [] : listLines(language, noun, [])),
+        ...verbs.flatMap((verb) => listLines(language, verb, path, noun)),
+      ].join("\n");
+    });
+  return `${sections.join("\n\n")}\n`;
 }
 
-interface Page {
-  readonly commands: readonly Entry[];
-  readonly options: readonly Entry[];
-}
-
-export async function commandReference(language: Language): Promise<string> {
+/** Lists a command, and below it the options that it takes: those of its noun, then its own. */
+function listLines(language: Language, verb: Command, path: readonly string[], noun?: Command): string[] {
   const colon = language === "fr" ? " :" : ":";
-  const root = await helpPage(language, []);
-  const everywhere = new Set(root.options.map(({ name }) => name));
-  const parts: string[] = [];
-  for (const { name, text } of root.commands.filter(({ name }) => name !== "quoin run")) {
-    const [noun = ""] = wordsOf(name);
-    const { commands } = await helpPage(language, [noun]);
-    const lines = [
-      `### ${noun} <a id="command-${noun}"></a>`,
-      "",
-      ...(commands.length > 0 ? [`${text}.`, ""] : []),
-    ];
-    const alone = name === `quoin ${noun}` ? [] : [{ name, text }];
-    for (const verb of [...alone, ...commands]) {
-      lines.push(`- \`${verb.name}\`${colon} ${verb.text}`);
-      const { options } = await helpPage(language, wordsOf(verb.name));
-      for (const option of options)
-        if (!everywhere.has(option.name)) lines.push(`  - \`${option.name}\`${colon} ${option.text}`);
-    }
-    parts.push(lines.join("\n"));
-  }
-  return `${parts.join("\n\n")}\n`;
+  const usage = ["quoin", ...path, verb.usage].join(" ").replace(" $0", "");
+  const options = Object.entries({ ...noun?.options, ...verb.options })
+    .filter(([name, { parts }]) => !positionalsOf(verb.usage).includes(name) && !parts.syntax.hidden)
+    .map(([name, { parts }]) => [name, parts.help ? translateHelp(language, parts.help) : ""]);
+  return [
+    `- \`${usage}\`${colon} ${describeCommand(language, verb, path)}`,
+    ...options.map(([name, text]) => `  - \`--${name}\`${colon} ${text}`),
+  ];
 }
-
-/** Extracts the command words from a usage line: `quoin user add <login>` → user, add. */
-export const wordsOf = (usage: string): string[] =>
-  usage
-    .split(" ")
-    .slice(1)
-    .filter((word) => /^[a-z-]+$/.test(word));
-
-export async function helpPage(language: Language, words: readonly string[]): Promise<Page> {
-  const lines = (await captureHelp([...words, "--help", "--language", language])).split("\n");
-  const page = { commands: [] as Entry[], options: [] as Entry[] };
-  let entries: Entry[] | undefined;
-  for (const line of lines) {
-    if (/^\S/.test(line))
-      entries = line.startsWith("Comm")
-        ? page.commands
-        : line.startsWith("Option")
-          ? page.options
-          : undefined;
-    else if (entries && line.trim() !== "") addHelpLine(entries, line);
-  }
-  return page;
-}
-
-/** Parses one line of a help section, which either starts a new entry or continues the previous one. */
-function addHelpLine(entries: Entry[], line: string): void {
-  const plain = (part: string): string => part.replace(/\s*\[.*\]\s*$/, "").trim();
-  const [, name, text = ""] = /^ {2}(\S.*?)(?: {2,}(.*))?$/.exec(line) ?? [];
-  if (name !== undefined) entries.push({ name, text: plain(text) });
-  else {
-    const last = entries.pop();
-    if (last) entries.push({ name: last.name, text: plain(`${last.text} ${line.trim()}`) });
-  }
-}
-
-/** Runs the command line and captures the help that yargs prints to the console. */
-async function captureHelp(argv: readonly string[]): Promise<string> {
-  const lines: string[] = [];
-  // biome-ignore lint/suspicious/noConsole: yargs prints its help there.
-  const before = console.log;
-  console.log = (text: string) => void lines.push(text);
-  try {
-    await runCli(argv, io);
-  } finally {
-    console.log = before;
-  }
-  return lines.join("\n");
-}
-
-const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() });
-const io: Io = {
-  stdin: Readable.from([]),
-  stdout: silent(),
-  stderr: silent(),
-  clock: systemClock,
-  random: systemRandom,
-  locale: "en",
-  dataDirectory: async () => "data",
-  settings: () => Promise.reject(new Error("help asks for no settings")),
-  restore: () => Promise.reject(new Error("help restores nothing")),
-  version: "0",
-  nodeVersion: "0",
-};

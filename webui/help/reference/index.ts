@@ -4,6 +4,6 @@ import type { References } from "../book.ts";
 import { commandReference } from "./commands.ts";
 import { settingsReference } from "./settings.ts";
 
-export async function generateReferences(language: Language): Promise<References> {
-  return { commands: await commandReference(language), settings: settingsReference(language) };
+export function generateReferences(language: Language): References {
+  return { commands: commandReference(language), settings: settingsReference(language) };
 }

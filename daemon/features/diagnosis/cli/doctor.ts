@@ -6,7 +6,6 @@ import type { Key } from "#words/en.ts";
 import { summarizeFindings } from "#words/problems/findings.ts";
 import { fill } from "#words/say.ts";
 import type { FindingView, StatusView } from "../routes/status.ts";
-import { checkMachine } from "./doctor-machine-checks.ts";
 
 export const doctorCommand = command("doctor", {
   options: { config: text("cli.option.config") },
@@ -21,6 +20,8 @@ interface BoxReport {
 }
 
 async function runDoctor(context: Context, config: string | undefined): Promise<Output> {
+  // These checks load much of the daemon, which every other command would wait for.
+  const { checkMachine } = await import("./doctor-machine-checks.ts");
   const box = await fetchBoxReport(context);
   const settings = context.local ? await loadSettings(context, config) : undefined;
   const machine = settings

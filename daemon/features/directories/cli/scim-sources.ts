@@ -1,7 +1,6 @@
 // Command `sources scim`: adds a source that pushes by SCIM, changes its mapping, or replaces its token.
 import { command, flag, usageError } from "#cli/declare.ts";
 import { defined } from "#domain/defined.ts";
-import { scimPath } from "../scim/scim-settings.ts";
 import { findSource, mappingOptions } from "./cloud-sources.ts";
 
 /** What is not given stays as it is. A new source gets a token. */
@@ -33,6 +32,8 @@ export const scimVerb = command("scim <name>", {
       newToken || !before ? await client.call("POST /api/v1/sources/{source}/token", { params }) : undefined;
     const { unused } = await client.call("POST /api/v1/sources/{source}/sample", { params, body: {} });
     const address = source.pushing?.address;
+    // Imported here, so that other commands need not load zod.
+    const { scimPath } = await import("../scim/scim-settings.ts");
     const lines = [
       say("cli.scim.address", { address: address ?? `https://…${scimPath}` }),
       !address && say("source.scim.no-name"),

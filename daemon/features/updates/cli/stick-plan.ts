@@ -3,8 +3,6 @@ import { z } from "zod";
 import { expandYaml, parseYaml } from "#config/index.ts";
 import { normalizeCode } from "#domain/access/recovery-code.ts";
 
-/** Name of the file on the stick. */
-export const stickFile = "quoin.yaml";
 export const maxStickFileBytes = 64 * 1024;
 
 const address = z.string().max(64);

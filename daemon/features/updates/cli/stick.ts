@@ -13,7 +13,10 @@ import { replaceFile } from "#runtime/files.ts";
 import { processor } from "#runtime/machine.ts";
 import { maxUpdateHeaderBytes, parseUnverifiedHeader, type Release } from "#update-format/bundle.ts";
 import { isWorthTrying } from "../updater-requests.ts";
-import { maxStickFileBytes, parseStickFile, type StickPlan, stickFile } from "./stick-plan.ts";
+import type { StickPlan } from "./stick-plan.ts";
+
+/** Name of the file on the stick. */
+const stickFile = "quoin.yaml";
 
 export const stickCommand = command("stick <folder>", {
   async run(context, { folder }) {
@@ -52,6 +55,8 @@ async function waitForBox({ client, io: { clock } }: Context): Promise<void> {
 async function setUpFromFile(context: Context, file: string): Promise<string> {
   const { say } = context;
   const { open } = await context.client.call("GET /api/v1/setup");
+  // Imported here, so that other commands load neither zod nor yaml.
+  const { maxStickFileBytes, parseStickFile } = await import("./stick-plan.ts");
   // One byte more than the limit is enough to refuse the file.
   const plan = parseStickFile(await readText(createReadStream(file, { end: maxStickFileBytes })));
   // A file that is left over must not hold back an update on the same stick.
