@@ -7,10 +7,10 @@ import { routes as credit } from "./features/credit/routes.ts";
 import { routes as diagnosis } from "./features/diagnosis/routes.ts";
 import { routes as directories } from "./features/directories/routes.ts";
 import { routes as firstRun } from "./features/first-run/routes.ts";
-import { routes as home } from "./features/home/routes.ts";
+import { routesWith as homeWith } from "./features/home/routes.ts";
 import { routes as integrations } from "./features/integrations/routes.ts";
 import { routes as jobs } from "./features/jobs/routes.ts";
-import { routes as leases } from "./features/leases/routes.ts";
+import { routes as leases, leaseTask } from "./features/leases/routes.ts";
 import { routes as lists } from "./features/lists/routes.ts";
 import { routes as meters } from "./features/meters/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
@@ -62,7 +62,7 @@ export const contract = {
   ...updates,
   ...settings,
   ...diagnosis,
-  ...home,
+  ...homeWith([leaseTask]),
   ...firstRun,
 };
 

@@ -268,6 +268,9 @@ async function startBoxFeatures(
     logFiles,
     printing,
     moneyMoved: platform.moneyMoved,
+    extraTabs: {
+      leases: leases.isInUse,
+    },
     isListening: () => listening.http !== "",
   });
   return {
@@ -281,7 +284,7 @@ async function startBoxFeatures(
       headlineFindings: (language) =>
         diagnosis.listHeadlineFindings({ ...core, ...diagnosisService }, language),
     }),
-    home: home.start(diagnosisService),
+    home: home.start(diagnosisService, [leases.tasks]),
     firstRun: await firstRun.start(core, { ...diagnosisService, upload: earlier.jobs.upload }),
   };
 }

@@ -9,7 +9,7 @@ import type { DemoBox, DemoSession, PrintLine } from "./box.ts";
 import { buildDemoPdf } from "./documents.ts";
 import { failureReasonOf } from "./failure.ts";
 import { longDocument } from "./finished-elsewhere.ts";
-import { signLeases } from "./leases.ts";
+import { signLeases } from "./leases/leases.ts";
 import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";

@@ -10,7 +10,7 @@ import { dayMs, hourMs, minuteMs } from "#domain/time-units.ts";
 import { type DemoEvent, generateDemoEvents } from "./events.ts";
 import { float, playEvents } from "./history.ts";
 import { schoolRules, setPupilGrantPlan } from "./limits.ts";
-import { planMeterReadings } from "./meter-readings.ts";
+import { planMeterReadings } from "./meters/meter-readings.ts";
 import { schoolPrices, schoolZone as zone } from "./school.ts";
 import {
   enrolMembers,
@@ -57,10 +57,11 @@ export async function playWholeHistory(parts: HistoryParts): Promise<void> {
   const events = [...generateDemoEvents(school, parts), ...listRecentEvents(parts)].sort(
     (a, b) => a.at - b.at,
   );
-  const readMeters = planMeterReadings(parts, events);
+  const extraHistories: readonly ((until: number) => void)[] = [planMeterReadings(parts, events)];
   let isCheaper = false;
   playEvents(parts, userOf, events, (morning) => {
-    readMeters(events.find(({ at }) => at >= morning + dayMs)?.at ?? parts.now);
+    const until = events.find(({ at }) => at >= morning + dayMs)?.at ?? parts.now;
+    for (const playUntil of extraHistories) playUntil(until);
     if (isCheaper || morning < midnight - 100 * dayMs) return;
     isCheaper = true;
     setColorPrice(morning + 18 * hourMs, operator, prices.color);

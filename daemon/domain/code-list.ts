@@ -1,8 +1,11 @@
 // Lists the audit acts and the refusals of the extras. Each extra declares its own in its `codes.ts`, which
 // imports nothing, because the core's types are built from these tables.
+import { leaseAuditActs } from "#features/leases/codes.ts";
 
 /** The entries are those of `reports/audit-acts.ts`. */
-export const extraAuditActs = {} as const;
+export const extraAuditActs = {
+  ...leaseAuditActs,
+} as const;
 
 /** The entries are those of `daemon/words/problems/refusals.ts`. */
 export const extraRefusals = {} as const;

@@ -110,6 +110,10 @@ export const formatDay = (language: Language, at: number, zone?: string): string
   return language === "fr" ? day.replace(/^1(?=\s)/, "1er") : day;
 };
 
+/** Formats a date such as `2027-01-01`, as in "1er janvier 2027". */
+export const formatIsoDay = (language: Language, day: string): string =>
+  formatDay(language, daysBetween("1970-01-01", day) * dayMs, "UTC");
+
 /**
  * Formats the last day that passes completely before `end`, so that "until that day" holds to its evening.
  */

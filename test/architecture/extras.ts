@@ -20,4 +20,9 @@ export const daemonLists = [
 ];
 
 /** The only files outside an extra that may import it. */
-export const extraLists = [...daemonLists, "daemon/demo/school-today.ts", "webui/admin/pages.tsx"];
+export const extraLists = [
+  ...daemonLists,
+  "daemon/demo/school-today.ts",
+  "daemon/demo/whole-history.ts",
+  "webui/admin/pages.tsx",
+];

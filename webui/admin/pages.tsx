@@ -1,5 +1,6 @@
 // Builds the console's menu from the pages that each folder declares in its `pages.tsx`. The router and the
 // search use the same list of pages.
+
 import {
   IconAdjustmentsHorizontal,
   IconChartLine,
@@ -20,11 +21,13 @@ import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
-import { leasePages, leaseRecords } from "./leases/pages.tsx";
+import { leaseRecords, leaseSlots, leasesTab } from "./leases/pages.tsx";
 import { listPages } from "./lists/pages.tsx";
+import { meterSlots } from "./meters/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
 import type { ConsolePage, FixLink, MenuKey, MenuTab, RecordPage } from "./parts/frame/console-page.ts";
+import type { SlotFillers } from "./parts/frame/slots.tsx";
 import type { Permission } from "./parts/permissions.tsx";
 import { findSettingLink } from "./parts/settings/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
@@ -68,7 +71,7 @@ const menu: readonly MenuHead[] = [
         linked: statusPages,
       },
       { key: "admin.page.queues", topic: "queues", segments: queuePages },
-      { key: "admin.page.leases", topic: "leases", segments: leasePages },
+      leasesTab,
     ],
   },
   {
@@ -130,6 +133,8 @@ export const recordPages: readonly RecordPage[] = [
   ...boxRecords,
   ...reportRecords,
 ];
+
+export const slotFillers: readonly SlotFillers[] = [leaseSlots, meterSlots];
 
 type HasPermission = (permission: Permission) => boolean;
 

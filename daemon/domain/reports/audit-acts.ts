@@ -17,6 +17,8 @@ export type AuditThing = (typeof auditThings)[number];
 
 export interface AuditActEntry {
   readonly thing: AuditThing;
+  /** The subject is a printer's name or `copier:NAME`, although the act does not begin with "printer". */
+  readonly isAboutDevice?: true;
   /**
    * Where the row names the person concerned. A reader who is limited to sites or departments sees only rows
    * that name one of their people.
@@ -154,10 +156,6 @@ export const auditActs = {
   "printer calibrated": { thing: "printers" },
   "queue set": { thing: "printers" },
   "queue removed": { thing: "printers" },
-  "lease set": { thing: "printers" },
-  "lease removed": { thing: "printers" },
-  "invoice checked": { thing: "printers", detail: "text" },
-  "invoice removed": { thing: "printers", detail: "text" },
   "copier set": { thing: "printers" },
   "copier removed": { thing: "printers" },
   "copier panel set": { thing: "printers" },

@@ -1,7 +1,6 @@
 // The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
 // queued message is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "../ids.ts";
-import type { TonerForecast } from "../printers/toner-forecast.ts";
 import { dayMs } from "../time-units.ts";
 import type { Message } from "./user-notification.ts";
 
@@ -31,7 +30,7 @@ export type MailOrder = {
   | {
       readonly kind: "toner";
       readonly device: { readonly label: string; readonly model?: string; readonly serial?: string };
-      readonly supplies: readonly TonerForecast[];
+      readonly supplies: readonly { readonly name: string; readonly level: number; readonly days?: number }[];
     }
 );
 

@@ -47,6 +47,7 @@ interface DiagnosisNeeds
     | "sources"
     | "scans"
     | "moneyMoved"
+    | "extraTabs"
   > {
   readonly signIn: SignInService;
   readonly backup: Pick<BackupService, "restores" | "nightlyBackups">;

@@ -3,6 +3,7 @@
 import type { Cluster } from "#boxes/cluster.ts";
 import type { RaftProgress } from "#boxes/engine.ts";
 import type { Core, StartupCore } from "#core.ts";
+import type { OptionalTab } from "#domain/boxes/place-kind.ts";
 import type { BackupService } from "#features/backup/index.ts";
 import type { CopiersService } from "#features/copiers/index.ts";
 import type { DirectoriesService } from "#features/directories/index.ts";
@@ -21,6 +22,9 @@ import type { OtherBoxes } from "./other-boxes.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { TestResults } from "./services/test-results.ts";
 import type { BoxStatus } from "./status.ts";
+
+/** Says of each optional tab of the console whether its records are in use. A tab without records has no entry. */
+export type TabUses<Context> = { readonly [Tab in OptionalTab]?: (context: Context) => boolean };
 
 export interface DiagnosisService
   extends SessionService,
@@ -49,6 +53,7 @@ export interface DiagnosisService
   readonly recentFindings: RecentResults<readonly FindingView[]>;
   readonly checkDataDirectory: () => Promise<readonly FindingFacts[]>;
   readonly moneyMoved: () => boolean;
+  readonly extraTabs: TabUses<Core>;
 }
 
 export type DiagnosisContext = Core & DiagnosisService;

@@ -1,10 +1,9 @@
 // API handler for the tasks on the console's home page.
 import type { Handlers } from "#http/handler.ts";
 import { readInbox } from "./inbox.ts";
-import type { routes } from "./routes.ts";
-import type { HomeContext } from "./service.ts";
+import type { HomeContext, HomeRoutes } from "./service.ts";
 
-export const handlers: Handlers<typeof routes, HomeContext> = {
+export const handlers: Handlers<HomeRoutes, HomeContext> = {
   "GET /api/v1/inbox": (context, { me, language, query }) =>
     me ? readInbox(context, me, language, query) : { tasks: [], total: 0, isCostly: false },
 };

@@ -1,6 +1,6 @@
 // Collects an operator's tasks for the home page. The operator sees a task only if they have the permission
 // to act on it, and only within the sites and departments where they have that permission. Auditors also read of
-// missing cash, and directors of leases that end.
+// missing cash.
 import { isAwaitingApproval } from "#domain/access/approval.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
 import { isHeld } from "#domain/jobs/job.ts";
@@ -13,14 +13,13 @@ import {
   listFindings,
 } from "#features/diagnosis/index.ts";
 import type { FindingView } from "#features/diagnosis/routes.ts";
-import { listEndingLeases } from "#features/leases/index.ts";
 import { countWaitingJobs, listCurrentAlerts } from "#features/printers/index.ts";
 import { listOpenShortages } from "#features/tills/index.ts";
 import { restrictToScope } from "#http/operator-scope.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/say.ts";
-import type { InboxQuery, InboxView, TaskView } from "./routes.ts";
-import type { HomeContext } from "./service.ts";
+import type { InboxQuery } from "./routes.ts";
+import type { HomeContext, InboxView, TaskView } from "./service.ts";
 
 const maxTasksOfKind = 25;
 const maxUnfoldedFindings = 3;
@@ -68,9 +67,7 @@ export async function readInbox(
       listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
     ),
     await read("jobs.change", listWaitingJobs),
-    await read(me.roles?.includes("director") ? "reports.see" : "local.change", (scoped) =>
-      listEndingLeases(scoped).map((each) => ({ kind: "lease", ...each })),
-    ),
+    ...(await Promise.all(context.extraTasks.map(({ permissionOf, list }) => read(permissionOf(me), list)))),
     findings.filter((task) => !isUrgent(task)),
   ];
   return {

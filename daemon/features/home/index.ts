@@ -2,11 +2,11 @@
 
 import type { DiagnosisService } from "#features/diagnosis/index.ts";
 import { RecentResults } from "#runtime/recent-results.ts";
-import type { HomeService } from "./service.ts";
+import type { HomeService, TaskSource } from "./service.ts";
 
 export { handlers } from "./handlers.ts";
-export type { HomeService } from "./service.ts";
+export type { HomeService, TaskSource } from "./service.ts";
 
-export function start(diagnosis: DiagnosisService): HomeService {
-  return { ...diagnosis, slowTasks: new RecentResults() };
+export function start(diagnosis: DiagnosisService, extraTasks: readonly TaskSource[]): HomeService {
+  return { ...diagnosis, extraTasks, slowTasks: new RecentResults() };
 }

@@ -2,89 +2,83 @@
 import { z } from "zod";
 import { obstacles } from "#domain/limits/print-terms.ts";
 import { finding } from "#features/diagnosis/routes.ts";
-import { leaseEnd } from "#features/leases/routes.ts";
 import { currentAlert } from "#features/printers/routes.ts";
 import { defineRoutes } from "#http/route.ts";
 import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
 
-const task = z
-  .discriminatedUnion("kind", [
-    /** A printer that does not print. `waiting` counts the documents that wait for it. */
-    z.object({
-      kind: z.literal("printer"),
-      printer: z.string(),
-      title: z.string(),
-      alert: currentAlert,
-      waiting: z.int(),
-    }),
-    z.object({
-      kind: z.literal("blocked"),
-      obstacle: z.enum(obstacles),
-      people: z.int(),
-      units: z.array(z.string()),
-      moreUnits: z.int(),
-      hasExceptions: z
-        .literal(true)
-        .exactOptional()
-        .describe("Set if a rule gives some of their documents another price or payer."),
-    }),
-    z.object({
-      kind: z.literal("refund"),
-      reservation: z.string(),
-      name: z.string(),
-      pages: z.int(),
-      amount: moneyOut,
-      reason: z.string(),
-      at: time,
-    }),
-    z.object({
-      kind: z.literal("shortage"),
-      till: z.string(),
-      title: z.string(),
-      line: z.int(),
-      missing: moneyOut,
-      expected: moneyOut,
-      cashier: z.string(),
-      at: time,
-    }),
-    /**
-     * One task that stands for all waiting items of a kind, such as approvals or orders, which the console
-     * lists on another page. `since` is the time of the oldest item.
-     */
-    z.object({
-      kind: z.literal("pile"),
-      of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
-      count: z.int(),
-      since: time,
-    }),
-    /** A lease whose notice is due soon, or that has ended. */
-    z.object({ kind: z.literal("lease"), ...leaseEnd.shape }),
-    /** `why` says what is at stake or what to do, without a shell command. */
-    z.object({
-      kind: z.literal("finding"),
-      finding,
-      why: z.string(),
-      similar: z
-        .int()
-        .exactOptional()
-        .describe("Set if `fold` made this task stand for several findings: the number of the others."),
-    }),
-  ])
-  .meta({ id: "Task" });
-export type TaskView = z.output<typeof task>;
+const ownTask = z.discriminatedUnion("kind", [
+  /** A printer that does not print. `waiting` counts the documents that wait for it. */
+  z.object({
+    kind: z.literal("printer"),
+    printer: z.string(),
+    title: z.string(),
+    alert: currentAlert,
+    waiting: z.int(),
+  }),
+  z.object({
+    kind: z.literal("blocked"),
+    obstacle: z.enum(obstacles),
+    people: z.int(),
+    units: z.array(z.string()),
+    moreUnits: z.int(),
+    hasExceptions: z
+      .literal(true)
+      .exactOptional()
+      .describe("Set if a rule gives some of their documents another price or payer."),
+  }),
+  z.object({
+    kind: z.literal("refund"),
+    reservation: z.string(),
+    name: z.string(),
+    pages: z.int(),
+    amount: moneyOut,
+    reason: z.string(),
+    at: time,
+  }),
+  z.object({
+    kind: z.literal("shortage"),
+    till: z.string(),
+    title: z.string(),
+    line: z.int(),
+    missing: moneyOut,
+    expected: moneyOut,
+    cashier: z.string(),
+    at: time,
+  }),
+  /**
+   * One task that stands for all waiting items of a kind, such as approvals or orders, which the console
+   * lists on another page. `since` is the time of the oldest item.
+   */
+  z.object({
+    kind: z.literal("pile"),
+    of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
+    count: z.int(),
+    since: time,
+  }),
+  /** `why` says what is at stake or what to do, without a shell command. */
+  z.object({
+    kind: z.literal("finding"),
+    finding,
+    why: z.string(),
+    similar: z
+      .int()
+      .exactOptional()
+      .describe("Set if `fold` made this task stand for several findings: the number of the others."),
+  }),
+]);
 
-const inbox = z.object({
-  tasks: z
-    .array(task)
-    .describe(
-      "The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others.",
-    ),
-  total: z.int().describe("The number of tasks, including those beyond the limits."),
-  isCostly: z
-    .boolean()
-    .describe("On a large site, clients should ask at intervals instead of after every change."),
-});
-export type InboxView = z.output<typeof inbox>;
+const defineInbox = <Extra extends readonly z.ZodObject[]>(extraTasks: Extra) =>
+  z.object({
+    tasks: z
+      .array(z.discriminatedUnion("kind", [...ownTask.options, ...extraTasks]).meta({ id: "Task" }))
+      .describe(
+        "The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others.",
+      ),
+    total: z.int().describe("The number of tasks, including those beyond the limits."),
+    isCostly: z
+      .boolean()
+      .describe("On a large site, clients should ask at intervals instead of after every change."),
+  });
 
 const inboxQuery = z.strictObject({
   fold: queryBoolean
@@ -98,15 +92,17 @@ const inboxQuery = z.strictObject({
 });
 export type InboxQuery = z.output<typeof inboxQuery>;
 
-export const routes = defineRoutes("box", {
-  "GET /api/v1/inbox": {
-    summary: {
-      en: "The signed-in user's tasks, most severe first. Empty for an API key or a token",
-      fr: "Les tâches de la personne connectée, les plus graves d'abord. Vide pour une clé d'API ou un jeton",
+/** `extraTasks` are the kinds of task that extras add, each with a `kind` of its own. */
+export const routesWith = <const Extra extends readonly z.ZodObject[]>(extraTasks: Extra) =>
+  defineRoutes("box", {
+    "GET /api/v1/inbox": {
+      summary: {
+        en: "The signed-in user's tasks, most severe first. Empty for an API key or a token",
+        fr: "Les tâches de la personne connectée, les plus graves d'abord. Vide pour une clé d'API ou un jeton",
+      },
+      who: "operator",
+      permission: "console.open",
+      query: inboxQuery,
+      answer: defineInbox(extraTasks),
     },
-    who: "operator",
-    permission: "console.open",
-    query: inboxQuery,
-    answer: inbox,
-  },
-});
+  });

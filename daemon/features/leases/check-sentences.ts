@@ -1,22 +1,16 @@
 // Puts the check of an invoice into words, for the page, the command line and the PDF. Pure.
 import { zero } from "#domain/money/money.ts";
-import type { CheckedCounter } from "#domain/printers/click-verdicts.ts";
-import type { CheckedPrice } from "#domain/printers/invoice-prices.ts";
-import {
-  type CounterKind,
-  clickKinds,
-  type Invoice,
-  invoiceIdOf,
-  type LeaseTerms,
-} from "#domain/printers/lease.ts";
-import type { InvoiceCheck, LeaseAccount } from "#domain/printers/lease-account.ts";
-import type { LeaseMeter } from "#domain/printers/lease-meters.ts";
-import { sharesVolume } from "#domain/printers/lease-volumes.ts";
-import { formatWhen } from "#words/format.ts";
+import { formatIsoDay, formatWhen } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
-import { formatClickPrice, formatIsoDay } from "#words/money/clicks.ts";
 import { formatCents } from "#words/money/costs.ts";
 import type { InvoiceCheckView } from "./routes.ts";
+import type { CheckedCounter } from "./rules/click-verdicts.ts";
+import type { CheckedPrice } from "./rules/invoice-prices.ts";
+import { type CounterKind, clickKinds, type Invoice, invoiceIdOf, type LeaseTerms } from "./rules/lease.ts";
+import type { InvoiceCheck, LeaseAccount } from "./rules/lease-account.ts";
+import type { LeaseMeter } from "./rules/lease-meters.ts";
+import { sharesVolume } from "./rules/lease-volumes.ts";
+import { formatClickPrice } from "./words/clicks.ts";
 
 interface Wording {
   readonly terms: LeaseTerms;

@@ -3,6 +3,14 @@ import type { Core } from "#core.ts";
 import { addDays, addMonths, dateAt, intersectPeriods, type Period } from "#domain/calendar.ts";
 import { assumesSummer } from "#domain/closures.ts";
 import { defined } from "#domain/defined.ts";
+import { copierOfMeter, listMeterSteps } from "#domain/printers/meter-reading.ts";
+import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "#domain/reports/report.ts";
+import { sumBy } from "#domain/sum.ts";
+import { readMeterReadings } from "#features/reports/index.ts";
+import { beginningOf } from "#runtime/days.ts";
+import { inTurns } from "#runtime/event-loop.ts";
+import type { LeaseOfDevice, MachineOfLease } from "./queries/leases.ts";
+import type { LeaseFigures } from "./routes.ts";
 import {
   countDays,
   countSharedDays,
@@ -10,23 +18,10 @@ import {
   type LeaseTerms,
   spanPeriods,
   splitByIncludedPeriod,
-} from "#domain/printers/lease.ts";
-import {
-  computePageCost,
-  expectYearCost,
-  measureIncludedUse,
-  toClicks,
-} from "#domain/printers/lease-cost.ts";
-import { type ClickHistory, mergeHistories } from "#domain/printers/lease-forecast.ts";
-import { readCounter } from "#domain/printers/lease-meters.ts";
-import { copierOfMeter, listMeterSteps } from "#domain/printers/meter-reading.ts";
-import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "#domain/reports/report.ts";
-import { sumBy } from "#domain/sum.ts";
-import { readMeterReadings } from "#features/meters/index.ts";
-import { beginningOf } from "#runtime/days.ts";
-import { inTurns } from "#runtime/event-loop.ts";
-import type { LeaseOfDevice, MachineOfLease } from "#state/queries/printers/leases.ts";
-import type { LeaseFigures } from "./routes.ts";
+} from "./rules/lease.ts";
+import { computePageCost, expectYearCost, measureIncludedUse, toClicks } from "./rules/lease-cost.ts";
+import { type ClickHistory, mergeHistories } from "./rules/lease-forecast.ts";
+import { readCounter } from "./rules/lease-meters.ts";
 
 interface KnownPages extends Pick<NonNullable<LeaseFigures["cost"]>, "basis" | "hasBreak"> {
   readonly known: Period;

@@ -1,15 +1,15 @@
 // Handlers for leases and their invoices.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { findSameInvoice, invoiceIdOf } from "#domain/printers/lease.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
-import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
 import { say } from "#words/index.ts";
 import { readInvoiceFile } from "./invoice-file.ts";
 import { completeInvoice, findReplaced, listCheckViews, renderReply } from "./invoices.ts";
 import { checkMachinesAreFree } from "./pools.ts";
+import type { LeaseOfDevice } from "./queries/leases.ts";
 import type { routes } from "./routes.ts";
+import { findSameInvoice, invoiceIdOf } from "./rules/lease.ts";
 import type { LeasesContext } from "./service.ts";
 import { buildLeaseView, listLeaseViews } from "./views.ts";
 

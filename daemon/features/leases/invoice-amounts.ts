@@ -2,9 +2,9 @@
 
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { withoutCurrency } from "#domain/money/typed-amount.ts";
-import { maxRent } from "#domain/printers/lease.ts";
 import { readAmount } from "#words/format.ts";
 import type { ColumnRole } from "./invoice-terms.ts";
+import { maxRent } from "./rules/lease.ts";
 
 /** The price of 1,000 clicks, or `unclear` for one that is there and cannot be relied on. */
 export type ReadPrice = Money | "unclear";

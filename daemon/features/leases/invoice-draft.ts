@@ -2,13 +2,13 @@
 // field stays empty and a sentence says why. Pure.
 import type { Period } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import { type ClickKind, clickKinds } from "#domain/printers/lease.ts";
 import { inferDateOrder, normalizeHeader, parseDateCell } from "#runtime/sheets/cells.ts";
 import { type Language, say } from "#words/index.ts";
 import { namesCurrency } from "./invoice-amounts.ts";
 import type { BilledLine, ScannedInvoice } from "./invoice-lines.ts";
 import { findKinds, namesPages } from "./invoice-terms.ts";
 import type { InvoiceDraft, TypedCounter } from "./routes.ts";
+import { type ClickKind, clickKinds } from "./rules/lease.ts";
 
 interface WantedDevice {
   /** Its serial numbers, and the lessor's number. */

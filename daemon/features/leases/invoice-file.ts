@@ -2,16 +2,14 @@
 
 import type { Core } from "#core.ts";
 import { addDays, dateAt } from "#domain/calendar.ts";
-import { maxInvoiceDays } from "#domain/printers/lease.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
-import { readMeterReadings } from "#features/meters/index.ts";
+import { readMeterReadings } from "#features/reports/index.ts";
 import { describeOtherSheets, describeRefusedRows, describeUnused } from "#http/refused-rows.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { makeFileInThread } from "#runtime/file-threads/runner.ts";
 import type { ListFile } from "#runtime/sheets/sheet.ts";
 import { findSheet, readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
-import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
 import { type Language, say } from "#words/index.ts";
 import type { EInvoice, XmlProblem } from "./e-invoice.ts";
 import { scanEInvoice } from "./e-invoice-lines.ts";
@@ -25,7 +23,9 @@ import {
   splitTextLine,
 } from "./invoice-lines.ts";
 import { readAttachedInvoice, readPdfLines } from "./invoice-pdf.ts";
+import type { LeaseOfDevice } from "./queries/leases.ts";
 import type { InvoiceDraft } from "./routes.ts";
+import { maxInvoiceDays } from "./rules/lease.ts";
 
 /** Twenty lines for each of 500 devices. */
 const maxLines = 10_000;

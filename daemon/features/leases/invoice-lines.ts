@@ -4,12 +4,10 @@
 import { defined } from "#domain/defined.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import type { Money } from "#domain/money/money.ts";
-import { type ClickKind, clickKinds } from "#domain/printers/lease.ts";
 import { isTotalLabel, normalizeHeader } from "#runtime/sheets/cells.ts";
 import { findDamage } from "#runtime/sheets/damage.ts";
 import { nameColumn, type RefusedCell } from "#runtime/sheets/table.ts";
 import type { UnusedColumn } from "#runtime/sheets/unused.ts";
-import { readClicks } from "#words/money/clicks.ts";
 import { findCurrencies, type ReadPrice, readCellAmount, readCellPrice, toRent } from "./invoice-amounts.ts";
 import {
   type ColumnRole,
@@ -30,6 +28,8 @@ import {
   namesRent,
 } from "./invoice-terms.ts";
 import type { TypedCounter } from "./routes.ts";
+import { type ClickKind, clickKinds } from "./rules/lease.ts";
+import { readClicks } from "./words/clicks.ts";
 
 /** `start` and `end` count columns in a spreadsheet, and characters in a PDF. */
 interface Cell {

@@ -1,5 +1,5 @@
 // The words by which French and English invoices name their counters, columns, devices and days.
-import { type ClickKind, clickKinds } from "#domain/printers/lease.ts";
+import { type ClickKind, clickKinds } from "./rules/lease.ts";
 
 /** Reduces a text to lower-case words without accents or punctuation. "N&B" and "B/W" become `noir`. */
 const toWords = (text: string): string =>

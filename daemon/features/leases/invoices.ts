@@ -3,6 +3,19 @@
 import type { Core } from "#core.ts";
 import { addDays, addMonths, dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
+import type { ChainedReading } from "#domain/printers/meter-reading.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
+import { totalAmount } from "#domain/sum.ts";
+import { readMeterReadings } from "#features/reports/index.ts";
+import type { FileAnswer } from "#http/handler.ts";
+import { beginningOf } from "#runtime/days.ts";
+import { finishInTurns, inTurns, mapInTurns } from "#runtime/event-loop.ts";
+import { makeFileInThread } from "#runtime/file-threads/runner.ts";
+import type { Language } from "#words/index.ts";
+import { describeCheck } from "./check-sentences.ts";
+import type { LeaseOfDevice } from "./queries/leases.ts";
+import type { ReplyRequest } from "./reply-pdf.ts";
+import type { InvoiceCheckView, LeaseFigures, TypedInvoice } from "./routes.ts";
 import {
   type BilledCounter,
   type ClickKind,
@@ -13,23 +26,10 @@ import {
   includedPeriodOn,
   invoiceIdOf,
   spanPeriods,
-} from "#domain/printers/lease.ts";
-import { keepLeaseAccount, type LeaseAccount } from "#domain/printers/lease-account.ts";
-import { LeaseMeter } from "#domain/printers/lease-meters.ts";
-import type { ChainedReading } from "#domain/printers/meter-reading.ts";
-import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
-import { totalAmount } from "#domain/sum.ts";
-import { readMeterReadings } from "#features/meters/index.ts";
-import type { FileAnswer } from "#http/handler.ts";
-import { beginningOf } from "#runtime/days.ts";
-import { finishInTurns, inTurns, mapInTurns } from "#runtime/event-loop.ts";
-import { makeFileInThread } from "#runtime/file-threads/runner.ts";
-import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
-import type { Language } from "#words/index.ts";
-import { tabulateAccount } from "#words/money/leases.ts";
-import { describeCheck } from "./check-sentences.ts";
-import type { ReplyRequest } from "./reply-pdf.ts";
-import type { InvoiceCheckView, LeaseFigures, TypedInvoice } from "./routes.ts";
+} from "./rules/lease.ts";
+import { keepLeaseAccount, type LeaseAccount } from "./rules/lease-account.ts";
+import { LeaseMeter } from "./rules/lease-meters.ts";
+import { tabulateAccount } from "./words/lease-sentences.ts";
 
 /** How far from a period its first and last reading are looked for: a device may be off for a whole summer. */
 const marginDays = 92;

@@ -1,8 +1,8 @@
 // Keeps a machine out of two leases at once, where its pages would justify the invoices of both.
 import type { Core } from "#core.ts";
 import { intersectPeriods } from "#domain/calendar.ts";
-import { countSharedDays, type LeaseTerms, listMachines } from "#domain/printers/lease.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
+import { countSharedDays, type LeaseTerms, listMachines } from "./rules/lease.ts";
 
 /** Checks a lease as it will be after `change`. A decision cannot, because it reads no list of leases. */
 export function checkMachinesAreFree(

@@ -1,7 +1,5 @@
 // Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
 import type { Letterhead } from "#domain/boxes/establishment.ts";
-import { clickKinds, type LeaseTerms } from "#domain/printers/lease.ts";
-import { splitByRevision } from "#domain/printers/lease-revisions.ts";
 import { type ChainedReading, detailCounters } from "#domain/printers/meter-reading.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import {
@@ -15,12 +13,14 @@ import {
 } from "#runtime/paper/blocks.ts";
 import { type PaperFile, renderPages } from "#runtime/paper/pages.ts";
 import { layOutTable } from "#runtime/paper/table.ts";
-import { formatCount, formatWhen } from "#words/format.ts";
+import { formatCount, formatIsoDay, formatWhen } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
-import { formatClickPrice, formatIsoDay } from "#words/money/clicks.ts";
 import { formatCents } from "#words/money/costs.ts";
-import { describeDays } from "#words/money/leases.ts";
 import type { InvoiceCheckView } from "./routes.ts";
+import { clickKinds, type LeaseTerms } from "./rules/lease.ts";
+import { splitByRevision } from "./rules/lease-revisions.ts";
+import { formatClickPrice } from "./words/clicks.ts";
+import { describeDays } from "./words/lease-sentences.ts";
 
 interface ReadMachine {
   readonly title: string;

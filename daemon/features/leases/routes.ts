@@ -1,7 +1,10 @@
 // Routes for leases and their invoices.
 import { z } from "zod";
 import { money } from "#domain/money/money.ts";
-import { priceDoubts } from "#domain/printers/invoice-prices.ts";
+import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import { unusedSentences } from "#http/schemas/list-files.ts";
+import { done, maxTextLength, moneyOut, version } from "#http/schemas/shapes.ts";
+import { priceDoubts } from "./rules/invoice-prices.ts";
 import {
   a3Rules,
   clickKinds,
@@ -14,10 +17,7 @@ import {
   maxReadingShiftDays,
   maxRent,
   maxRevisions,
-} from "#domain/printers/lease.ts";
-import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { unusedSentences } from "#http/schemas/list-files.ts";
-import { done, maxTextLength, moneyOut, version } from "#http/schemas/shapes.ts";
+} from "./rules/lease.ts";
 
 const params = z.object({
   printer: z
@@ -241,7 +241,7 @@ const figures = z.object({
 });
 export type LeaseFigures = z.output<typeof figures>;
 
-export const leaseEnd = z.object({
+const leaseEnd = z.object({
   printer: z.string(),
   title: z.string(),
   stage: z.enum(leaseStages),
@@ -249,6 +249,9 @@ export const leaseEnd = z.object({
   noticeBy: z.iso.date().describe("The last day for giving notice."),
 });
 export type LeaseEnd = z.output<typeof leaseEnd>;
+
+/** A task of the inbox: a lease whose notice is due soon, or that has ended. */
+export const leaseTask = z.object({ kind: z.literal("lease"), ...leaseEnd.shape });
 
 const lease = z
   .object({

@@ -4,14 +4,14 @@ import type { Core } from "#core.ts";
 import { dateAt, daysBetween } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { pricesAt } from "#domain/jobs/charges/price.ts";
-import { clickKinds, lastNoticeDayOf, leaseStageOn } from "#domain/printers/lease.ts";
 import { sumBy } from "#domain/sum.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { inTurns } from "#runtime/event-loop.ts";
-import type { LeaseOfDevice } from "#state/queries/printers/leases.ts";
 import { computeFigures } from "./figures.ts";
 import { summarizeAccount } from "./invoices.ts";
+import type { LeaseOfDevice } from "./queries/leases.ts";
 import type { LeaseEnd, LeaseView } from "./routes.ts";
+import { clickKinds, lastNoticeDayOf, leaseStageOn } from "./rules/lease.ts";
 import type { LeasesContext } from "./service.ts";
 
 /** Each machine costs years of readings, so a longer list uses figures that are up to an hour old. */

@@ -2,6 +2,10 @@
 
 export const leases = {
   "admin.page.leases": "Leases",
+  "audit.act.lease set": "{by} saved the lease of {subject}.",
+  "audit.act.lease removed": "{by} removed the lease of {subject}.",
+  "audit.act.invoice checked": "{by} checked an invoice for {subject}.",
+  "audit.act.invoice removed": "{by} removed an invoice for {subject}.",
   "thing.lease": "lease",
   "thing.invoice": "invoice",
   "field.invoice": "invoice",

@@ -5,6 +5,10 @@ import type { leases as english } from "./words.en.ts";
 
 export const leases: Translation<typeof english> = {
   "admin.page.leases": "Contrats",
+  "audit.act.lease set": "{by} a enregistré le contrat de {subject}.",
+  "audit.act.lease removed": "{by} a supprimé le contrat de {subject}.",
+  "audit.act.invoice checked": "{by} a vérifié une facture de {subject}.",
+  "audit.act.invoice removed": "{by} a supprimé une facture de {subject}.",
   "thing.lease": "contrat",
   "thing.invoice": "facture",
   "field.invoice": "facture",

@@ -1,9 +1,9 @@
 // The `meter` commands: the devices' readings, and how long their toner lasts.
 import { type Column, type Context, command, type Lines, noun, text } from "#cli/declare.ts";
 import { detailCounters } from "#domain/printers/meter-reading.ts";
+import type { ReadingView } from "#features/reports/routes.ts";
 import { formatCount } from "#words/format.ts";
 import { supplyLevelText, supplyName, tonerDaysText } from "#words/printing/supplies.ts";
-import type { ReadingView } from "./routes.ts";
 
 /** How many daily readings are listed when no days are given. */
 const readingsOfOneDevice = 31;

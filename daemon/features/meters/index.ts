@@ -1,4 +1,4 @@
-// Meter readings: each device's own counters and supplies, once a day in the ledger; and toner in days.
+// Reads each device's own counters and supplies into the ledger once a day, and forecasts its toner.
 import type { StartupCore } from "#core.ts";
 import type { PrintersService } from "#features/printers/index.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
@@ -7,7 +7,6 @@ import { MeterRounds } from "./meter-rounds.ts";
 import { createMeterReader } from "./snmp-meter.ts";
 
 export { handlers } from "./handlers.ts";
-export { checkMeterName, listDevices, readMeterPeriods, readMeterReadings } from "./readings.ts";
 
 /** How soon a new printer has its first reading. A round with nothing to read sends nothing. */
 const roundEveryMs = 5_000;

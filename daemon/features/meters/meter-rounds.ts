@@ -8,12 +8,12 @@ import { isRefusal } from "#domain/refusal.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { findIncidentRecipients } from "#features/notifications/index.ts";
 import type { PrintersService } from "#features/printers/index.ts";
+import { listDevices } from "#features/reports/index.ts";
 import { dayAt } from "#runtime/days.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import { levelOfCommand } from "#state/commands.ts";
 import { deviceIdentitiesFrom } from "#state/feature-levels.ts";
-import { listDevices } from "./readings.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 import { loadWaitingReadings, maxWaitingReadings, saveWaitingReadings } from "./waiting-readings.ts";
 

@@ -30,7 +30,6 @@ const unusualFields = Object.entries<FieldKinds>({
   "/q/issuer/": { name: "label" },
   "/q/job/": jobFields,
   "/q/large-acts": { login: "login", subject: "record" },
-  "/q/lease/": { lessor: "label", machine: "label", reference: "label" },
   "/q/mail-order/mail/": messageFields,
   "/q/mail-order/push/": messageFields,
   "/q/mail-orders": messageFields,

@@ -1,4 +1,5 @@
 // The API handlers of the reports feature.
+
 import { defined } from "#domain/defined.ts";
 import { isRefusal, notFound } from "#domain/refusal.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
@@ -12,6 +13,7 @@ import { changeBookkeeping, showBookkeeping } from "./bookkeeping/settings.ts";
 import { buildReportTable } from "./build-report.ts";
 import { reportMediaTypes, streamReportFile } from "./files.ts";
 import { prepareReportFile } from "./long-report.ts";
+import { listReadings } from "./meter-readings.ts";
 import { addReportMail } from "./report-mail-setup.ts";
 import { sendReportNow } from "./report-mails.ts";
 import type { ReportMailView } from "./routes/report-mails.ts";
@@ -36,6 +38,10 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   "GET /api/v1/audit/sign-ins/file": (context, { query: { as, ...filter }, language }) =>
     exportAuditList("sign-ins", readSignIns(context, filter, language), { as, language, zone: context.zone }),
+
+  // Serves the devices' meter readings.
+
+  "GET /api/v1/meter-readings": (context, { query }) => listReadings(context, query),
 
   // Closes months, and serves their statements and journals.
 

@@ -7,6 +7,7 @@ import type { ReportsNeeds, ReportsService } from "./service.ts";
 
 export { describeChange } from "./audit/change-sentences.ts";
 export { handlers } from "./handlers.ts";
+export { listDevices, readMeterReadings } from "./meter-readings.ts";
 export type { ReportsService } from "./service.ts";
 
 export function start(

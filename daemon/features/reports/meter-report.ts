@@ -5,13 +5,13 @@ import { defined } from "#domain/defined.ts";
 import { detailCounters } from "#domain/printers/meter-reading.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
-import { listDevices, readMeterPeriods } from "#features/meters/index.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { dayAt } from "#runtime/days.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
 import { formatDay } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import type { DeviceReportQuery } from "./device-reports.ts";
+import { listDevices, readMeterPeriods } from "./meter-readings.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
 /** A device's line names its latest breaks. Its list of readings has them all. */

@@ -4,10 +4,10 @@ import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { mailedRoles, type ReportMail } from "#domain/reports/report-mail.ts";
-import { checkMeterName } from "#features/meters/index.ts";
 import type { Call } from "#http/handler.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
+import { checkMeterName } from "./meter-readings.ts";
 import type { reportMailRoutes } from "./routes/report-mails.ts";
 
 type ReportMailRequest = Call<(typeof reportMailRoutes)["POST /api/v1/report-mails"]>["body"];

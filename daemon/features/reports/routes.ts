@@ -2,16 +2,20 @@
 import { auditRoutes } from "./routes/audit.ts";
 import { bookkeepingRoutes } from "./routes/bookkeeping.ts";
 import { budgetStatementRoutes } from "./routes/budget-statements.ts";
+import { meterReadingRoutes } from "./routes/meter-readings.ts";
 import { overviewRoutes } from "./routes/overview.ts";
 import { reportFileRoutes } from "./routes/report-files.ts";
 import { reportMailRoutes } from "./routes/report-mails.ts";
 import { reportRoutes } from "./routes/reports.ts";
 import { timelineRoutes } from "./routes/timeline.ts";
 
+export { meteredDevice, type ReadingView } from "./routes/meter-readings.ts";
+
 export const routes = {
   ...auditRoutes,
   ...bookkeepingRoutes,
   ...budgetStatementRoutes,
+  ...meterReadingRoutes,
   ...overviewRoutes,
   ...reportFileRoutes,
   ...reportMailRoutes,

@@ -1,5 +1,7 @@
 // Lists the tables of all commands. A new command in an existing table needs no change here.
 
+import { type LeaseCommands, leaseCommands } from "#features/leases/decide/leases.ts";
+import { type MeterCommands, meterCommands } from "#features/meters/decide/meters.ts";
 import { type ApiKeyCommands, apiKeyCommands } from "./access/api-keys.ts";
 import { type ApprovalCommands, approvalCommands } from "./access/approvals.ts";
 import { type CredentialCommands, credentialCommands } from "./access/credentials.ts";
@@ -76,8 +78,6 @@ import { type VisitCommands, visitCommands } from "./people/visits.ts";
 import { type CopyCommands, copyCommands } from "./printers/copier-charges.ts";
 import { type CopierPanelCommands, copierPanelCommands } from "./printers/copier-panel.ts";
 import { type CopierCommands, copierCommands } from "./printers/copier-setup.ts";
-import { type LeaseCommands, leaseCommands } from "./printers/leases.ts";
-import { type MeterCommands, meterCommands } from "./printers/meters.ts";
 import { type PrintServerCommands, printServerCommands } from "./printers/print-servers.ts";
 import { type PrinterCommands, printerCommands } from "./printers/printers.ts";
 import { type QueueCommands, queueCommands } from "./printers/queues.ts";

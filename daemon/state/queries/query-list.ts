@@ -1,5 +1,7 @@
 // Lists the tables of all queries. A new query in an existing table needs no change here.
 
+import { type LeaseQueries, leaseQueries } from "#features/leases/queries/leases.ts";
+import { type MeterQueries, meterQueries } from "#features/meters/queries/meters.ts";
 import { type CredentialTrustQueries, credentialTrustQueries } from "./access/credential-trust.ts";
 import { type CredentialQueries, credentialQueries } from "./access/credentials.ts";
 import { type IntegrationQueries, integrationQueries } from "./access/integrations.ts";
@@ -30,8 +32,6 @@ import { type PeopleQueries, peopleQueries } from "./people/people.ts";
 import { type PrivacyQueries, privacyQueries } from "./people/privacy.ts";
 import { type ScimQueries, scimQueries } from "./people/scim.ts";
 import { type CopierQueries, copierQueries } from "./printers/copiers.ts";
-import { type LeaseQueries, leaseQueries } from "./printers/leases.ts";
-import { type MeterQueries, meterQueries } from "./printers/meters.ts";
 import { type PrinterQueries, printerQueries } from "./printers/printers.ts";
 import { type TerminalQueries, terminalQueries } from "./printers/terminals.ts";
 import type { QueryTable } from "./query-table.ts";

@@ -17,7 +17,6 @@ const keptPrefixes = [
   "/q/terminal/",
   "/q/copier/",
   "/q/unit/",
-  "/q/lease/",
   "/q/quota/",
   "/q/budget/",
   "/q/budget-member/",

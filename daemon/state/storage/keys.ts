@@ -86,10 +86,8 @@ import type { ScimAddress, ScimChanges, ScimMembership, ScimResource } from "#do
 import type { SetterRights, User } from "#domain/people/user.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import type { Copier } from "#domain/printers/copier.ts";
-import type { Lease } from "#domain/printers/lease.ts";
 import type { Printer, Queue, Terminal, TerminalScreen } from "#domain/printers/printing.ts";
 import type { ReaderProfiles } from "#domain/printers/reader-profile.ts";
-import type { MeterRecord } from "#domain/printers/toner-forecast.ts";
 import type { AlertDevice, OpenAlert } from "#domain/reports/alert.ts";
 import type { Incident, MailOrder, MailWay, ReceivedMail } from "#domain/reports/mail-queue.ts";
 import type { PushAddress } from "#domain/reports/push-address.ts";
@@ -222,7 +220,6 @@ export const keys = {
   mailOrder: (way: MailWay, id: string) => `/q/mail-order/${way}/${toKeyPart(id)}` as const,
   incidents: "/q/incidents",
   alerts: ({ kind, name }: AlertDevice) => `/q/alert/${kind}/${name}` as const,
-  meter: (printer: string) => `/q/meter/${printer}` as const,
   receivedMails: "/q/received-mails",
   receivedMail: (id: string) => `/q/received-mail/${toKeyPart(id)}` as const,
   rules: "/q/rules",
@@ -280,7 +277,6 @@ export const keys = {
   defaultQueue: "/q/default/queue",
   printer: (name: PrinterName) => `/q/printer/${name}` as const,
   price: (name: PriceName) => `/q/price/${name}` as const,
-  lease: (device: string) => `/q/lease/${device}` as const,
   terminal: (name: TerminalName) => `/q/terminal/${name}` as const,
   copier: (name: CopierName) => `/q/copier/${name}` as const,
   /** A user's copier code, by its hash. A code is never reassigned, because copiers keep counters for it. */
@@ -381,7 +377,6 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/incidents": Readonly<Record<string, Incident>>;
   /** Alerts of a printer or a box that have not ended. */
   "/q/alert/": readonly OpenAlert[];
-  "/q/meter/": MeterRecord;
   "/q/rules": StoredRuleBook;
   "/q/rules-before/": StoredRuleBook;
   "/q/rule-part/": RuleBook;
@@ -454,7 +449,6 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/default/queue": QueueName;
   "/q/printer/": Printer;
   "/q/price/": PriceProfile;
-  "/q/lease/": Lease;
   "/q/terminal/": Terminal;
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };

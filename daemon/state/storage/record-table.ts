@@ -15,6 +15,8 @@ export interface RecordEntry<R> {
   readonly effects: "none" | ((change: RecordChange<R>, by: Actor) => readonly Effect[]);
   /** Keeps the records parsed in memory, for queries that list them often (`kept-records.ts`). */
   readonly isKept?: true;
+  /** The key ends in a printer's name or `copier:NAME`, and the record is deleted with that device. */
+  readonly endsWithDevice?: true;
   /** The fields in which an erasure looks for names, besides the usual ones such as `note`. */
   readonly texts?: Readonly<Record<string, "label" | "typed">>;
 }

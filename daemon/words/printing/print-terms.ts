@@ -7,8 +7,7 @@ import type {
   QuotaTerms,
   TermTopic,
 } from "#domain/limits/print-terms.ts";
-import { toLowerStart } from "../format.ts";
-import { formatIsoDay } from "../money/clicks.ts";
+import { formatIsoDay, toLowerStart } from "../format.ts";
 import type { Language } from "../say.ts";
 import type { CopyWording } from "./photocopy-sentences.ts";
 

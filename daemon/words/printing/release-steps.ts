@@ -6,8 +6,7 @@ import type { ReleaseChange, ReleaseStep, WayOut } from "#domain/jobs/release-st
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { money } from "#domain/money/money.ts";
 import { refuse } from "#domain/refusal.ts";
-import { formatMoney } from "../format.ts";
-import { formatIsoDay } from "../money/clicks.ts";
+import { formatIsoDay, formatMoney } from "../format.ts";
 import { purseLabel } from "../money/purses.ts";
 import { refusalSentence } from "../problems/refusal-sentence.ts";
 import { fill, isKey, type Language, type PlaceholderValue } from "../say.ts";

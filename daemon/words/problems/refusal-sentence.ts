@@ -1,8 +1,7 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
 import { type Money, money } from "#domain/money/money.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { formatBytes, formatCount, formatDate, formatMoney, formatTime } from "../format.ts";
-import { formatIsoDay } from "../money/clicks.ts";
+import { formatBytes, formatCount, formatDate, formatIsoDay, formatMoney, formatTime } from "../format.ts";
 import { joinConditions } from "../printing/rule-conditions.ts";
 import { effectText } from "../printing/rule-effect.ts";
 import { sizeText } from "../printing/size-change.ts";

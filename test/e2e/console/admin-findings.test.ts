@@ -1,7 +1,7 @@
 // Tests the open tasks on the home page: each links to its page, or shows the command that solves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { InboxView } from "#features/home/routes.ts";
+import type { InboxView } from "#features/home/service.ts";
 import { needs } from "#test/setup/tools.ts";
 import { say } from "#words/index.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";

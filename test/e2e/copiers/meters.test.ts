@@ -1,7 +1,7 @@
 // Tests meter readings and toner in days on a real box, against snmpd and with a clock that moves by days.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ReadingView } from "#features/meters/routes.ts";
+import type { ReadingView } from "#features/reports/routes.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { startSnmpAgent } from "#test/fakes/printers/snmp-agent.ts";

@@ -20,6 +20,7 @@ import type { BoxStatus } from "#features/diagnosis/status.ts";
 import { deriveUserId } from "#features/directories/index.ts";
 import { createWebhookClient, findReceiverProblem } from "#features/integrations/webhooks/signed-request.ts";
 import { Clouds } from "#features/jobs/clouds/clouds.ts";
+import * as leases from "#features/leases/index.ts";
 import { OnlinePayments } from "#features/payments/online-payments.ts";
 import { CardClaims } from "#features/people/card-conflicts.ts";
 import { CardReading } from "#features/people/card-enrolment-from-web.ts";
@@ -326,6 +327,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     guard: new Guard(),
     moneyMoved: () => world.rows.some(isPosted),
     slowTasks: new RecentResults(),
+    extraTasks: [leases.tasks],
+    extraTabs: { leases: leases.isInUse },
     leaseFigures: new RecentResults(),
     cutOff: neverCutOff,
     clouds: new Clouds({ accounting, secrets: seals, http, log, addressOf: () => undefined }),

@@ -1,9 +1,9 @@
 // Tests the running account of leases against the simulated dealers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { InvoiceCheck } from "#domain/printers/lease-account.ts";
 import { completeInvoice } from "#features/leases/invoices.ts";
 import { routes } from "#features/leases/routes.ts";
+import type { InvoiceCheck } from "#features/leases/rules/lease-account.ts";
 import { checkInvoices, computeCost, typeInvoice, typeLeases } from "./customer.ts";
 import { honestHistory } from "./dealer.ts";
 import { OVERBILLINGS, overbill } from "./overbillings.ts";

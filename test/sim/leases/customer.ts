@@ -3,18 +3,18 @@ import assert from "node:assert/strict";
 import { addDays, addMonths, daysBetween, type Period } from "#domain/calendar.ts";
 import { finishAtOnce } from "#domain/long-work.ts";
 import { money } from "#domain/money/money.ts";
+import { listMeterSteps, type MeterReading } from "#domain/printers/meter-reading.ts";
+import { dayMs } from "#domain/time-units.ts";
 import {
   addInvoice,
   type BilledCounter,
   type Invoice as Entry,
   type LeaseTerms,
-} from "#domain/printers/lease.ts";
-import { type InvoiceCheck, keepLeaseAccount } from "#domain/printers/lease-account.ts";
-import { computePageCost } from "#domain/printers/lease-cost.ts";
-import { mergeHistories } from "#domain/printers/lease-forecast.ts";
-import { LeaseMeter } from "#domain/printers/lease-meters.ts";
-import { listMeterSteps, type MeterReading } from "#domain/printers/meter-reading.ts";
-import { dayMs } from "#domain/time-units.ts";
+} from "#features/leases/rules/lease.ts";
+import { type InvoiceCheck, keepLeaseAccount } from "#features/leases/rules/lease-account.ts";
+import { computePageCost } from "#features/leases/rules/lease-cost.ts";
+import { mergeHistories } from "#features/leases/rules/lease-forecast.ts";
+import { LeaseMeter } from "#features/leases/rules/lease-meters.ts";
 import { terms as usualTerms } from "#test/daemon/features/leases/lease-fixture.ts";
 import {
   type Contract,

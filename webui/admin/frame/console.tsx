@@ -1,4 +1,5 @@
 // The admin console: its frame, and the router that opens the pages which the operator may see.
+
 import { Anchor, Button, Group, Text } from "@mantine/core";
 import { Route, Switch, useLocation } from "wouter";
 import { HelpLink } from "#shared/help.tsx";
@@ -10,9 +11,10 @@ import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
-import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
+import { consolePages, findFix, findHelp, mayOpenPage, recordPages, slotFillers } from "../pages.tsx";
 import { LonePage } from "../parts/frame/lone-page.tsx";
 import { Shell } from "../parts/frame/shell.tsx";
+import { SlotFillersContext } from "../parts/frame/slots.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RefusalLink } from "../parts/settings/setting-link.tsx";
 import { Navigation } from "./navigation.tsx";
@@ -41,18 +43,20 @@ function ConsoleLayout() {
       <PageTop>
         <FindFixContext value={findFix}>
           <RefusalLinkContext value={RefusalLink}>
-            <Switch>
-              {permittedPages.map(({ at, title, Page }) => (
-                <Route key={at} path={at}>
-                  <PageTitleContext value={title ? say(title) : ""}>
-                    <Page />
-                  </PageTitleContext>
+            <SlotFillersContext value={slotFillers}>
+              <Switch>
+                {permittedPages.map(({ at, title, Page }) => (
+                  <Route key={at} path={at}>
+                    <PageTitleContext value={title ? say(title) : ""}>
+                      <Page />
+                    </PageTitleContext>
+                  </Route>
+                ))}
+                <Route>
+                  <NoSuchPage />
                 </Route>
-              ))}
-              <Route>
-                <NoSuchPage />
-              </Route>
-            </Switch>
+              </Switch>
+            </SlotFillersContext>
           </RefusalLinkContext>
         </FindFixContext>
       </PageTop>

@@ -1,19 +1,19 @@
 // The operator's tasks on the home page. Each line says what is wrong and why, and has a button that fixes
 // it.
+
 import { Button, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useContext, useState } from "react";
-import type { TaskView } from "#features/home/routes.ts";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, Pending, PendingPage } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/money/clicks.ts";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { Count } from "../parts/marks.tsx";
-import { leaseUrl, printerUrl } from "../parts/urls.ts";
+import { printerUrl } from "../parts/urls.ts";
 import {
   describeAlert,
   describeStopReasons,
@@ -24,7 +24,7 @@ import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
 import { useFindingTasks, useInbox } from "./queries.ts";
-import { TaskButton, TaskLine, TaskLink, type TaskOf, useRecent } from "./task-line.tsx";
+import { TaskButton, TaskLine, TaskLink, type TaskOf, type TaskView, useRecent } from "./task-line.tsx";
 
 const shownAtFirst = 5;
 const findingsPerPage = 25;
@@ -71,10 +71,10 @@ function keyOf(task: TaskView): string {
       return `shortage ${task.till} ${task.line}`;
     case "pile":
       return `pile ${task.of}`;
-    case "lease":
-      return `lease ${task.printer}`;
     case "finding":
       return `finding ${task.finding.code} ${task.finding.sentence}`;
+    default:
+      return JSON.stringify(task);
   }
 }
 
@@ -90,10 +90,10 @@ function Task({ task }: { readonly task: TaskView }) {
       return <ShortageLine task={task} />;
     case "pile":
       return <PileLine task={task} />;
-    case "lease":
-      return <LeaseLine task={task} />;
     case "finding":
       return task.similar ? <FoldedFindingsLine task={task} /> : <FindingLine task={task} />;
+    default:
+      return <Slot name="task" with={{ task }} />;
   }
 }
 
@@ -135,24 +135,6 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions
       >
         {say(`home.blocked.${obstacle}.fix`)}
       </TaskLink>
-    </TaskLine>
-  );
-}
-
-function LeaseLine({ task: { printer, title: name, stage, ends, noticeBy } }: TaskOf<"lease">) {
-  const { say, language } = useWords();
-  const what =
-    stage === "notice-due"
-      ? say("home.lease.notice-due", { name, day: formatIsoDay(language, noticeBy) })
-      : say(stage === "ended" ? "home.lease.ended" : "home.lease.ending", { name });
-  return (
-    <TaskLine
-      tone="waiting"
-      icon={IconHourglass}
-      what={what}
-      why={[say("home.lease.why", { day: formatIsoDay(language, ends) })]}
-    >
-      <TaskLink href={leaseUrl(printer)}>{say("home.lease.fix")}</TaskLink>
     </TaskLine>
   );
 }

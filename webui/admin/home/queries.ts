@@ -1,14 +1,14 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
 import { useQuery } from "@tanstack/react-query";
-import type { InboxView } from "#features/home/routes.ts";
 import type { MonthView } from "#features/reports/routes/overview.ts";
+import type { Answer } from "#shared/api.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
 
 const inboxPolling = {
-  meta: { isCostly: (inbox: InboxView | undefined) => inbox?.isCostly },
+  meta: { isCostly: (inbox: Answer<"GET /api/v1/inbox"> | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
 };
 const inboxQuery = apiQuery("GET /api/v1/inbox", { query: { fold: true }, ...inboxPolling });

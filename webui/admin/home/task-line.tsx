@@ -2,13 +2,15 @@
 import { Button, Text } from "@mantine/core";
 import type { IconBan } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { TaskView } from "#features/home/routes.ts";
+import type { Answer } from "#shared/api.ts";
 import { useWords, useZone } from "#shared/languages/words.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
 import { LinkButton } from "#shared/links.tsx";
 import { formatRecent } from "#words/recent.ts";
 import { Glyph } from "../parts/marks.tsx";
 import classes from "./home.module.css";
+
+export type TaskView = Answer<"GET /api/v1/inbox">["tasks"][number];
 
 export interface TaskOf<Kind extends TaskView["kind"]> {
   readonly task: Extract<TaskView, { kind: Kind }>;

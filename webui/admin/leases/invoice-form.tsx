@@ -1,6 +1,7 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "#features/leases/routes.ts";
+import { readClicks, readSignedClicks } from "#features/leases/words/clicks.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -9,7 +10,6 @@ import { type Language, useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { defined } from "#words/defined.ts";
 import { readAmount } from "#words/format.ts";
-import { readClicks, readSignedClicks } from "#words/money/clicks.ts";
 import { UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
 import { mapperOf, invoicePrices as prices, ruleOf } from "./typed-figures.ts";

@@ -3,11 +3,11 @@ import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/money/clicks.ts";
+import { formatIsoDay } from "#words/format.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { leaseUrl } from "../parts/urls.ts";
 import { IncludedPages } from "./lease-figures.tsx";
+import { leaseUrl } from "./lease-url.ts";
 import { leasesQuery } from "./queries.ts";
 
 export function LeaseCard({ printer }: { readonly printer: string }) {

@@ -1,11 +1,16 @@
 // A lease's running account, its included pages, and the true cost of a page beside its price.
 import { Text } from "@mantine/core";
 import type { LeaseView } from "#features/leases/routes.ts";
+import {
+  describeAccount,
+  describeCost,
+  describeForecast,
+  tabulateAccount,
+} from "#features/leases/words/lease-sentences.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/money/clicks.ts";
-import { describeAccount, describeCost, describeForecast, tabulateAccount } from "#words/money/leases.ts";
+import { formatIsoDay } from "#words/format.ts";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import classes from "./leases.module.css";
 

@@ -3,18 +3,18 @@ import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import type { LeaseView } from "#features/leases/routes.ts";
+import { describeOverbilled } from "#features/leases/words/lease-sentences.ts";
 import { AddButton } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { StatusBadge } from "#shared/layout/states.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
-import { formatIsoDay } from "#words/money/clicks.ts";
-import { describeOverbilled } from "#words/money/leases.ts";
+import { formatIsoDay } from "#words/format.ts";
 import { Aside, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { leaseUrl } from "../parts/urls.ts";
 import { StageBadge } from "./lease-figures.tsx";
 import { NewLeaseForm } from "./lease-form.tsx";
+import { leaseUrl } from "./lease-url.ts";
 import { leasesQuery } from "./queries.ts";
 
 export function LeasesPage() {

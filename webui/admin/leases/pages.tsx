@@ -1,8 +1,11 @@
 // Console pages for leases.
-import { lazySection } from "#shared/layout/lazy-section.tsx";
-import type { ConsolePage, RecordPage } from "../parts/frame/console-page.ts";
 
-export const leasePages: readonly ConsolePage[] = [
+import { lazySection } from "#shared/layout/lazy-section.tsx";
+import type { ConsolePage, MenuTab, RecordPage } from "../parts/frame/console-page.ts";
+import type { SlotFillers } from "../parts/frame/slots.tsx";
+import { LeaseLine } from "./lease-line.tsx";
+
+const leasePages: readonly ConsolePage[] = [
   {
     at: "/admin/leases",
     title: "admin.page.leases",
@@ -12,6 +15,8 @@ export const leasePages: readonly ConsolePage[] = [
   },
 ];
 
+export const leasesTab: MenuTab = { key: "admin.page.leases", topic: "leases", segments: leasePages };
+
 export const leaseRecords: readonly RecordPage[] = [
   {
     at: "/admin/leases/:name",
@@ -20,3 +25,8 @@ export const leaseRecords: readonly RecordPage[] = [
     Page: lazySection(() => import("./lease-page.tsx").then((file) => file.LeasePage)),
   },
 ];
+
+export const leaseSlots: SlotFillers = {
+  task: LeaseLine,
+  "printer-section": lazySection(() => import("./lease-card.tsx").then((file) => file.LeaseCard), 0),
+};

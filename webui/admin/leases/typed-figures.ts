@@ -1,8 +1,8 @@
 // How the figures of a lease and of its invoices are labelled, read, written and checked.
 
+import { formatClickPrice, readClickPrice, readClicks } from "#features/leases/words/clicks.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import { formatAmount, formatCount, formatPercent, readAmount, readPercent } from "#words/format.ts";
-import { formatClickPrice, readClickPrice, readClicks } from "#words/money/clicks.ts";
 
 const count = { read: readClicks, format: formatCount };
 const amount = { read: readAmount, format: formatAmount, isMoney: true };

@@ -1,6 +1,7 @@
 // A link that opens a mail to order a printer's toner, with what the supplier needs already written.
 import { Anchor } from "@mantine/core";
-import type { ReadingView, TonerView } from "#features/meters/routes.ts";
+import type { TonerView } from "#features/meters/routes.ts";
+import type { ReadingView } from "#features/reports/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { supplyName } from "#words/printing/supplies.ts";
 import { mailUrl } from "../parts/urls.ts";

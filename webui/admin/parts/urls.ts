@@ -26,7 +26,6 @@ export const mailUrl = (subject: string, body: string): string =>
     "+",
     "%20",
   );
-export const leaseUrl = (device: string): string => `/admin/leases/${device}`;
 export const settingGroupUrl = (group: SettingGroupName): string =>
   `${settingGroups[group].at}?settings=${group}`;
 export const settingSearchUrl = (q: string): string => `${advancedUrl}?${new URLSearchParams({ q })}`;

@@ -9,7 +9,6 @@ import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { PrinterReadings } from "../meters/readings.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { useIsInReach, usePermissions, Withheld } from "../parts/permissions.tsx";
@@ -28,6 +27,7 @@ import { printerHistoryQuery } from "../printers/queries.ts";
 import { placesQuery } from "../terminals/queries.ts";
 import { PrinterRules } from "../who-may-what/printer-rules.tsx";
 import { RightsTable } from "../who-may-what/rights.tsx";
+import { PrinterReadings } from "./readings.tsx";
 import { RepairRequest } from "./repair-request.tsx";
 import { Rerouting } from "./rerouting.tsx";
 

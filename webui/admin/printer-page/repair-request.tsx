@@ -2,16 +2,15 @@
 import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ReadingView } from "#features/meters/routes.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
+import type { ReadingView } from "#features/reports/routes.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { establishmentQuery } from "#shared/layout/establishment-mark.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { readingsQuery } from "../meters/queries.ts";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
 import { mailUrl } from "../parts/urls.ts";
 import { describeAlert, describeStopReasons } from "../printers/printer/printer-state.tsx";
-import { printerHistoryQuery } from "../printers/queries.ts";
+import { printerHistoryQuery, readingsQuery } from "../printers/queries.ts";
 
 export function RepairRequest({
   printer,

@@ -3,7 +3,7 @@ import { Text } from "@mantine/core";
 import type { MeView } from "#features/people/routes/me.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/money/clicks.ts";
+import { formatIsoDay } from "#words/format.ts";
 import { describeRemainder } from "#words/money/offered-pages.ts";
 import { payerLabel } from "#words/money/purses.ts";
 

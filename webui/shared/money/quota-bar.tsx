@@ -2,7 +2,7 @@
 // used.
 import { Box, Group, Text } from "@mantine/core";
 import type { QuotaLineView } from "#features/who-may-what/routes/quotas.ts";
-import { formatIsoDay } from "#words/money/clicks.ts";
+import { formatIsoDay } from "#words/format.ts";
 import { useWords, type Words } from "../languages/words.tsx";
 import { Bar } from "../layout/bar.tsx";
 

@@ -3,7 +3,7 @@
 import { type OptionalTab, optionalTabs, placePresets } from "#domain/boxes/place-kind.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { languages, sayAt } from "#words/index.ts";
-import type { DiagnosisContext } from "../service.ts";
+import type { DiagnosisContext, TabUses } from "../service.ts";
 import { printRoom } from "./document-services.ts";
 import { directory, payment, vouchers } from "./people-services.ts";
 
@@ -13,10 +13,9 @@ const isStaffGroup = ({ name }: { readonly name: string }): boolean =>
     (language) => foldForSearch(sayAt("library", language, "first-run.group.staff")) === foldForSearch(name),
   );
 
-const isInUse: Readonly<Record<OptionalTab, (context: DiagnosisContext) => boolean>> = {
+const coreTabs: TabUses<DiagnosisContext> = {
   "print-room": printRoom.isOn,
   queues: ({ accounting }) => accounting.query({ name: "queues" }).length !== 1,
-  leases: ({ accounting }) => accounting.query({ name: "leases" }).length > 0,
   groups: ({ accounting }) =>
     (["group", "department", "activity"] as const).some((kind) =>
       accounting.query({ name: "units", kind }).some(({ unit }) => !isStaffGroup(unit)),
@@ -35,13 +34,12 @@ const isInUse: Readonly<Record<OptionalTab, (context: DiagnosisContext) => boole
   payments: (context) =>
     payment.isOn(context) || context.accounting.query({ name: "refund-requests" }).length > 0,
   vouchers: vouchers.isOn,
-  // This page holds no records of its own.
-  "new-year": () => false,
 };
 
 /** A place that has never chosen a kind is a school. */
 export function listHiddenTabs(context: DiagnosisContext): OptionalTab[] {
   const { kind = "school", tabs = [] } = context.accounting.query({ name: "establishment" }) ?? {};
   const shown = new Set([...placePresets[kind].tabs, ...tabs]);
-  return optionalTabs.filter((topic) => !shown.has(topic) && !isInUse[topic](context));
+  const isInUse = { ...coreTabs, ...context.extraTabs };
+  return optionalTabs.filter((topic) => !shown.has(topic) && !isInUse[topic]?.(context));
 }

@@ -1,10 +1,10 @@
 // `quoin lease read`, `check`, `invoices` and `remove-invoice`.
 import { amount, type Context, choice, command, text, UsageError, upload } from "#cli/declare.ts";
 import { defined } from "#domain/defined.ts";
-import { clickKinds, invoiceKinds } from "#domain/printers/lease.ts";
 import { formatAmount } from "#words/format.ts";
-import { formatClickPrice, readSignedClicks } from "#words/money/clicks.ts";
 import type { InvoiceCheckView, InvoiceDraft, TypedCounter } from "../routes.ts";
+import { clickKinds, invoiceKinds } from "../rules/lease.ts";
+import { formatClickPrice, readSignedClicks } from "../words/clicks.ts";
 import { blackPrice, colorPrice, day, figure } from "./options.ts";
 
 export const invoiceVerbs = [

@@ -1,7 +1,7 @@
 // Declares and parses the options that the `lease` commands share.
 import { type Context, type Help, type Option, text, usageError } from "#cli/declare.ts";
 import { parseDateCell } from "#runtime/sheets/cells.ts";
-import { readClickPrice } from "#words/money/clicks.ts";
+import { readClickPrice } from "../words/clicks.ts";
 
 /** An option whose usage error shows the expected form. */
 export const figure = <Value>(

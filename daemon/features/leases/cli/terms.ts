@@ -1,10 +1,11 @@
 // `quoin lease set`, `list`, `show` and `remove`.
 import { amount, type Column, type Context, choice, command, flag, type Lines, text } from "#cli/declare.ts";
 import { defined } from "#domain/defined.ts";
-import { a3Rules, clickKinds, leasePeriods, type PoolMember } from "#domain/printers/lease.ts";
 import { readPercent } from "#words/format.ts";
-import { readClicks } from "#words/money/clicks.ts";
 import { formatCents } from "#words/money/costs.ts";
+import type { LeaseView } from "../routes.ts";
+import { a3Rules, clickKinds, leasePeriods, type PoolMember } from "../rules/lease.ts";
+import { readClicks } from "../words/clicks.ts";
 import {
   describeAccount,
   describeCost,
@@ -12,8 +13,7 @@ import {
   describeOverbilled,
   listTerms,
   tabulateAccount,
-} from "#words/money/leases.ts";
-import type { LeaseView } from "../routes.ts";
+} from "../words/lease-sentences.ts";
 import { blackPrice, colorPrice, day, figure } from "./options.ts";
 
 const readA3Rule = (text: string) =>

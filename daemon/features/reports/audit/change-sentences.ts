@@ -44,8 +44,6 @@ function findTitle(sources: Sources, act: string, name: string): string | undefi
   const [kind] = act.split(" ");
   switch (kind) {
     case "printer":
-    case "lease":
-    case "invoice":
       return printerDisplayName(sources, name.replace(/^copier:/, "") as PrinterName);
     case "till":
       return accounting.query({ name: "till", till: name as TillName })?.till.title;
@@ -75,7 +73,8 @@ function nameSubject(sources: Sources, row: AuditRow, { language, person }: Name
     row.act === "setting changed" && sources.settings.list().find(({ name }) => name === subject);
   return setting
     ? describeSetting(setting, language).label
-    : findTitle(sources, row.act, subject) || stripUrlCredentials(subject);
+    : findTitle(sources, findActEntry(row)?.isAboutDevice ? "printer" : row.act, subject) ||
+        stripUrlCredentials(subject);
 }
 
 function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Description {

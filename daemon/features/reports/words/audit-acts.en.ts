@@ -1,4 +1,5 @@
 // English sentences for the acts in `daemon/domain/reports/audit-acts.ts`. An act without one does not compile.
+import type { extraAuditActs } from "#domain/code-list.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 
 export const auditActs = {
@@ -121,10 +122,6 @@ export const auditActs = {
   "audit.act.printer calibrated": "{by} calibrated the printer {subject}.",
   "audit.act.queue set": "{by} saved the queue {subject}.",
   "audit.act.queue removed": "{by} removed the queue {subject}.",
-  "audit.act.lease set": "{by} saved the lease of {subject}.",
-  "audit.act.lease removed": "{by} removed the lease of {subject}.",
-  "audit.act.invoice checked": "{by} checked an invoice for {subject}.",
-  "audit.act.invoice removed": "{by} removed an invoice for {subject}.",
   "audit.act.copier set": "{by} saved the copier {subject}.",
   "audit.act.copier removed": "{by} removed the copier {subject}.",
   "audit.act.copier panel set": "{by} set up sign-in on the copier {subject}.",
@@ -185,4 +182,4 @@ export const auditActs = {
   "audit.act.box declared dead": "{by} declared the box {subject} lost.",
   "audit.act.box removed": "{by} removed the box {subject}.",
   "audit.act.level raised": "{by} switched on the new version's features on all boxes.",
-} as const satisfies Record<`audit.act.${AuditAct}`, string>;
+} as const satisfies Record<`audit.act.${Exclude<AuditAct, keyof typeof extraAuditActs>}`, string>;

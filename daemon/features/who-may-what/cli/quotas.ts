@@ -13,7 +13,7 @@ import {
 } from "#cli/declare.ts";
 import { spans } from "#domain/calendar.ts";
 import { beyondQuotaChoices } from "#domain/limits/quota.ts";
-import { formatIsoDay } from "#words/money/clicks.ts";
+import { formatIsoDay } from "#words/format.ts";
 import type { QuotaLineView } from "../routes/quotas.ts";
 import { hintAtDepartment } from "./class-hint.ts";
 

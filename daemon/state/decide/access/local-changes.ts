@@ -1,11 +1,6 @@
 // Keeps what the administrator of some sites or departments sets up within them, before the change and after it.
-import {
-  isSubScope,
-  isWithinReach,
-  type LocalRecord,
-  mayChangePrinter,
-} from "#domain/access/role-permissions.ts";
-import type { PrinterName, UserId } from "#domain/ids.ts";
+import { isSubScope, isWithinReach, type LocalRecord } from "#domain/access/role-permissions.ts";
+import type { UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import type { QuotaOwner } from "#domain/limits/quota.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
@@ -215,19 +210,6 @@ function checkOwners(command: Command, context: LocalContext): Refusal | undefin
     case "remove-unit": {
       const { kind, unit: name } = command;
       return unless(kind === "group" || kind === "activity") ?? checkOwner({ kind, name }, context);
-    }
-    case "set-lease":
-    case "remove-lease":
-    case "set-lease-invoice":
-    case "remove-lease-invoice": {
-      const pools = [
-        view.get(keys.lease(command.device))?.pool,
-        "terms" in command ? command.terms.pool : [],
-      ];
-      const foreign = [command, ...pools.flatMap((pool) => pool ?? [])].some(
-        ({ device }) => !mayChangePrinter(reach, view.get(keys.printer(device as PrinterName)) ?? {}),
-      );
-      return foreign ? notFound("printer", command.device) : undefined;
     }
     case "add-vouchers":
       return unless(

@@ -14,6 +14,7 @@ import { type CommandOf, type CommandTable, type Done, done, usualRules } from "
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
+import { deleteDeviceRecords } from "./device-records.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface CopierCommands {
@@ -127,7 +128,7 @@ function reportCopier(
 function removeCopier(command: Command<"remove-copier">, view: View): Done | Refusal {
   if (!view.get(keys.copier(command.copier))) return notFound("copier", command.copier);
   view.delete(keys.copier(command.copier));
-  view.delete(keys.meter(copierMeterName(command.copier)));
+  deleteDeviceRecords(view, copierMeterName(command.copier));
   auditChange(view, command, "copier removed", command.copier);
   return done;
 }

@@ -21,6 +21,7 @@ import { type CommandOf, type CommandTable, type Done, done, usualRules } from "
 import { defaultPrice } from "../jobs/price-profiles.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { endAlerts } from "../reports/alerts.ts";
+import { deleteDeviceRecords } from "./device-records.ts";
 import { auditChange, versionConflict } from "./setup-changes.ts";
 
 export interface PrinterCommands {
@@ -196,7 +197,7 @@ function removePrinter(command: Command<"remove-printer">, view: View): Done | R
       return refuse("still-in-use", { kind: "queue", name });
   }
   view.delete(keys.printer(command.printer));
-  view.delete(keys.meter(command.printer));
+  deleteDeviceRecords(view, command.printer);
   endAlerts(view, { kind: "printer", name: command.printer });
   return auditChange(view, command, "printer removed", command.printer);
 }

@@ -1,5 +1,5 @@
 // Recipes for leases and their invoices.
-import { invoiceIdOf } from "#domain/printers/lease.ts";
+import { invoiceIdOf } from "#features/leases/rules/lease.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";

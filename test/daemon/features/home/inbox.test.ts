@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
-import type { InboxView, TaskView } from "#features/home/routes.ts";
+import type { InboxView, TaskView } from "#features/home/service.ts";
 import {
   type Endpoint,
   requestApi,

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money, zero } from "#domain/money/money.ts";
-import { checkPrices } from "#domain/printers/invoice-prices.ts";
-import { a3Rules, type Invoice, type LeaseTerms } from "#domain/printers/lease.ts";
 import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import { checkPrices } from "#features/leases/rules/invoice-prices.ts";
+import { a3Rules, type Invoice, type LeaseTerms } from "#features/leases/rules/lease.ts";
 import { fc } from "#test/runner/properties.ts";
 import { dailyReadings, keepAccount, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { addDays, addMonths } from "#domain/calendar.ts";
 import type { ClosedDays } from "#domain/closures.ts";
 import { money } from "#domain/money/money.ts";
-import { countDays, countPeriods, includedPeriodOn, leaseStageOn } from "#domain/printers/lease.ts";
-import { computePageCost, expectYearCost, measureIncludedUse } from "#domain/printers/lease-cost.ts";
-import { readClickPrice, readClicks } from "#words/money/clicks.ts";
+import { countDays, countPeriods, includedPeriodOn, leaseStageOn } from "#features/leases/rules/lease.ts";
+import { computePageCost, expectYearCost, measureIncludedUse } from "#features/leases/rules/lease-cost.ts";
+import { readClickPrice, readClicks } from "#features/leases/words/clicks.ts";
 import { quarter, terms } from "./lease-fixture.ts";
 
 test("the reminder to give notice on a printer lease starts three months before the notice deadline", () => {

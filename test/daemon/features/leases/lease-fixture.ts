@@ -2,10 +2,10 @@
 import { addDays } from "#domain/calendar.ts";
 import { finishAtOnce } from "#domain/long-work.ts";
 import { money, zero } from "#domain/money/money.ts";
-import type { Invoice, LeaseTerms } from "#domain/printers/lease.ts";
-import { keepLeaseAccount, type LeaseAccount } from "#domain/printers/lease-account.ts";
-import { LeaseMeter } from "#domain/printers/lease-meters.ts";
 import type { MeterReading } from "#domain/printers/meter-reading.ts";
+import type { Invoice, LeaseTerms } from "#features/leases/rules/lease.ts";
+import { keepLeaseAccount, type LeaseAccount } from "#features/leases/rules/lease-account.ts";
+import { LeaseMeter } from "#features/leases/rules/lease-meters.ts";
 import { beginningOf } from "#runtime/days.ts";
 
 export const terms: LeaseTerms = {

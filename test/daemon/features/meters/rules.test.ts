@@ -8,7 +8,7 @@ import {
   forecastToner,
   type MeterRecord,
   takeTonerOrders,
-} from "#domain/printers/toner-forecast.ts";
+} from "#features/meters/rules/toner-forecast.ts";
 import { readingOf, yellowAt } from "./readings-fixture.ts";
 
 const series: readonly [string, readonly (number | Partial<MeterReading>)[], number, string[]][] = [

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { z } from "zod";
 import type { UserId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import type { TaskView } from "#features/home/routes.ts";
+import type { TaskView } from "#features/home/service.ts";
 import type { MeView } from "#features/people/routes/me.ts";
 import type { UserView } from "#features/people/routes/users.ts";
 import type { routes } from "#features/who-may-what/routes.ts";

@@ -1,18 +1,17 @@
 // The first tab of a printer's page: a drawing with advice on any fault, the supplies, the counter and the
 // history.
+
 import { Text } from "@mantine/core";
 import { IconAlertTriangle, IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { LeaseCard } from "#admin/leases/lease-card.tsx";
-import { readingsQuery, tonerQuery } from "#admin/meters/queries.ts";
-import { TonerOrder } from "#admin/meters/toner-order.tsx";
 import { Section } from "#admin/parts/frame/section.tsx";
+import { Slot } from "#admin/parts/frame/slots.tsx";
 import { Timeline, TimelineItem } from "#admin/parts/timeline.tsx";
 import type { PrinterView, RecordedAlertView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
 import { formatDuration } from "#words/format.ts";
-import { printerHistoryQuery } from "../queries.ts";
+import { printerHistoryQuery, readingsQuery } from "../queries.ts";
 import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
 import classes from "./printer-page.module.css";
@@ -23,7 +22,6 @@ import { PaperLevels, Supplies } from "./supplies.tsx";
 export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
   const { say, count } = useWords();
   const { data: history, error } = useQuery(printerHistoryQuery(printer.name));
-  const { data: toners = [] } = useQuery(tonerQuery(printer.name));
   const reading = useQuery(readingsQuery({ printer: printer.name, limit: 1 })).data?.readings[0];
   const { counter, waiting = 0, recentJams = 0 } = history ?? {};
   const jams = recentJams > 0 && say("printer.history.jams", { n: recentJams });
@@ -32,15 +30,13 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
       <PrinterRemedies printer={printer} waiting={waiting} />
       <div className={classes.sections}>
         <div className={classes.levels}>
-          <Supplies
-            supplies={printer.supplies}
-            toners={toners}
-            aside={reading && <TonerOrder toners={toners} reading={reading} />}
-          />
+          <Slot name="printer-supplies" with={{ printer }}>
+            <Supplies supplies={printer.supplies} />
+          </Slot>
           <PaperLevels trays={printer.paperLevels} />
         </div>
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
-        <LeaseCard printer={printer.name} />
+        <Slot name="printer-section" with={{ printer: printer.name }} />
         <Section title={say("printer.history")} beside={jams} aside={history && <JamDays {...history} />}>
           {!history && <Pending error={error} height={96} />}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}

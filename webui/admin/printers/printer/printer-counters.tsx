@@ -1,9 +1,8 @@
 // A printer's counters: those of its last meter reading, or else the total that the box last saw.
 import { Anchor } from "@mantine/core";
-import { readingPdfUrl } from "#admin/meters/queries.ts";
 import { Facts } from "#admin/parts/facts.tsx";
 import { Section } from "#admin/parts/frame/section.tsx";
-import type { ReadingView } from "#features/meters/routes.ts";
+import type { ReadingView } from "#features/reports/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { UnexplainedPages } from "../unexplained.tsx";
 import classes from "./printer-page.module.css";
@@ -15,6 +14,9 @@ interface Props {
     | { readonly unit: "impressions" | "sheets"; readonly count: number; readonly color?: number }
     | undefined;
 }
+
+const readingPdfUrl = (printer: string, day: string): string =>
+  `/api/v1/reports/meters/file?${new URLSearchParams({ printer, to: day, as: "pdf" })}`;
 
 export function PrinterCounters({ printer, reading, counter }: Props) {
   const { say, count, calendarDay } = useWords();

@@ -3,7 +3,6 @@
 import { Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Section } from "#admin/parts/frame/section.tsx";
-import type { TonerView } from "#features/meters/routes.ts";
 import type { PrinterView, SupplyView } from "#features/printers/routes/printers.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { StatusBadge } from "#shared/layout/states.tsx";
@@ -12,27 +11,19 @@ import { supplyLevelText, supplyName, tonerDaysText } from "#words/printing/supp
 import { tonerColorOf } from "./printer-state.tsx";
 import classes from "./supplies.module.css";
 
+/** How long a supply lasts. */
+interface Forecast {
+  readonly days?: number;
+  readonly toOrder: boolean;
+}
+
 interface SuppliesProps extends Pick<PrinterView, "supplies"> {
-  readonly toners?: readonly TonerView[];
+  /** In the order of `supplies`. */
+  readonly forecasts?: readonly (Forecast | undefined)[];
   readonly aside?: ReactNode;
 }
 
-/** A level that is further than this from the day's reading has left its forecast behind: a new cartridge. */
-const maxLevelDrift = 15;
-
-/** Finds a supply's forecast. A printer may name a supply differently over IPP and over SNMP. */
-function findForecast(
-  toners: readonly TonerView[],
-  { name, colors, level }: SupplyView,
-): TonerView | undefined {
-  const near = toners.filter((each) => level !== undefined && Math.abs(each.level - level) < maxLevelDrift);
-  const [found, another] = toners.some((each) => each.name === name)
-    ? near.filter((each) => each.name === name)
-    : near.filter((each) => colors.length > 0 && each.colors.join() === colors.join());
-  return another || found?.days === undefined || level === 0 ? undefined : found;
-}
-
-function TonerDays({ toner: { days = 0, toOrder } }: { readonly toner: TonerView }) {
+function TonerDays({ toner: { days = 0, toOrder } }: { readonly toner: Forecast }) {
   const text = tonerDaysText(useWords().language, days);
   return (
     <span className={classes.days}>{toOrder ? <StatusBadge tone="waiting">{text}</StatusBadge> : text}</span>
@@ -40,8 +31,7 @@ function TonerDays({ toner: { days = 0, toOrder } }: { readonly toner: TonerView
 }
 
 /** Section with a level bar for each of a printer's supplies, such as toner or ink. */
-export function Supplies({ supplies, toners = [], aside }: SuppliesProps) {
-  const forecasts = supplies.map((supply) => findForecast(toners, supply));
+export function Supplies({ supplies, forecasts = [], aside }: SuppliesProps) {
   const { say, language } = useWords();
   return (
     <Section title={say("supplies.head")} aside={aside} isBare>
@@ -99,7 +89,7 @@ interface LevelRowProps {
   readonly name: string;
   readonly level: number | undefined;
   readonly colors: readonly string[];
-  readonly toner?: TonerView | undefined;
+  readonly toner?: Forecast | undefined;
   readonly children: ReactNode;
 }
 
