@@ -32,6 +32,8 @@ export const faultAt = ({ address }: BusAddress, code: PaymentFaultCode): Device
 
 /** Sends requests to the devices on one ccTalk bus, one at a time. All methods throw DeviceFault. */
 export class CctalkBus {
+  /** Counts the requests that got no reply, or a damaged one, even if a retry then succeeded. */
+  missedReplies = 0;
   readonly #timers: Timers;
   readonly #write: (bytes: Uint8Array) => Promise<void>;
   /** Optional commands that a device did not answer, each as `<device address>.<command number>`. */
@@ -100,6 +102,7 @@ export class CctalkBus {
       const reply = await this.#exchange(request, to);
       if (reply?.header === replies.ack) return reply.data;
       if (reply?.header === replies.nak) return "refused";
+      if (reply === undefined) this.missedReplies++;
       const isBusy = reply?.header === replies.busy;
       if (!isBusy) failures++;
       else if (++busyReplies === maxBusyReplies) throw faultAt(to, "cctalk-busy");

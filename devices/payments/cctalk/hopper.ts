@@ -157,8 +157,14 @@ export class CoinHopper implements Hopper {
     if (ranOut) await this.#reset();
     if (this.#key === undefined && this.#failure === undefined) {
       const valueFault = await this.#readValue();
-      this.#failure = (await this.#findKey((flags & testBits.hasPin) !== 0)) ?? valueFault;
+      const { missedReplies } = bus;
+      const keyFault = await this.#findKey((flags & testBits.hasPin) !== 0);
+      // A trial whose reply was lost has used up the cipher key, so a sound hopper refuses its retry. Such a
+      // refusal is not kept, and the next inspection tries again.
+      const isInDoubt = this.#key === undefined && bus.missedReplies > missedReplies;
+      if (!isInDoubt) this.#failure = keyFault ?? valueFault;
       this.#eventCounter = (await this.#waitForStop())[0] ?? 0;
+      if (isInDoubt) return keyFault;
     }
     return this.#failure ?? (isLow ? "hopper-low" : undefined);
   }

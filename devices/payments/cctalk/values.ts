@@ -1,6 +1,6 @@
 // A coin acceptor or bill validator identifies each kind of coin or note by a position number. This finds the
 // value of each position, from the names that the device reports or else from the options.
-import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";
+import { type BusAddress, type CctalkBus, faultAt, readTwice, simplePoll } from "./bus.ts";
 import { decodeLittleEndian, parseMoneyName } from "./codec.ts";
 
 export interface ValueSource {
@@ -59,10 +59,14 @@ async function readNames({
   const names: ReturnType<typeof parseMoneyName>[] = [];
   for (let position = 1; position <= maxPositions; position++) {
     const read = () => bus.send(at, kind === "coins" ? headers.coinName : headers.billName, [position]);
-    const first = await read();
-    if (first === "silent") break;
+    if ((await read()) === "silent") {
+      // Silence ends the list only if the device answers other commands meanwhile.
+      await bus.require(at, simplePoll);
+      if ((await read()) === "silent") break;
+    }
     const name = await readTwice(at, read);
-    names.push(typeof name === "string" ? undefined : parseMoneyName(name));
+    if (name === "silent") throw faultAt(at, "cctalk-silent");
+    names.push(name === "refused" ? undefined : parseMoneyName(name));
   }
   return names;
 }
