@@ -14,18 +14,24 @@ const firstSeeds: Partial<Record<Bug, number>> = {
   "a cut-off box spends a payment that another box has booked": 7,
   "one of three quotas is not charged": 6,
   "the replica is trusted for how much was spent": 3,
-  "replaying a journal undoes a print at another box": 11,
+  "replaying a journal undoes a print at another box": 91,
 };
 /**
  * Number of actions in a long simulation. Some bugs show in only one of five hundred short simulations, but
  * within a few simulations of this length.
  */
 const manyActions = 200;
+/**
+ * Time for a search through all seeds, which takes three minutes of processor. Its result is the same on
+ * every machine, so a busy one must not end it. A test that prints a later life than its first seed above has
+ * searched: write that life there.
+ */
+const timeout = 20 * 60_000;
 /** Few seeds here, because `npm run seeds` runs a thousand. */
 const fewSeeds = isSweep ? 60 : 15;
 
 for (const bug of Object.keys(bugs) as Bug[]) {
-  test(`the cluster simulation catches a planted bug: ${bug}`, async (t) => {
+  test(`the cluster simulation catches a planted bug: ${bug}`, { timeout }, async (t) => {
     for (let seed = firstSeeds[bug] ?? 1; seed <= enoughSeeds; seed++) {
       const [violation] = (await new ClusterSimulation({ seed, bug, actions: manyActions }).run()).violations;
       if (violation === undefined) continue;
