@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
+import type { Socket } from "node:net";
 import { join } from "node:path";
 import { freePort } from "#test/fakes/free-port.ts";
 import { hostProgram } from "#test/runner/box-program.ts";
@@ -56,6 +57,9 @@ class Host {
       this.#waiting.get(answer.id)?.(answer);
       this.#waiting.delete(answer.id);
     });
+    // The host keeps the test process alive only while it owes an answer, so that the process ends by itself.
+    this.#child.channel?.unref();
+    (this.#child.stderr as Socket | null)?.unref();
   }
 
   get hasEnded(): boolean {
@@ -67,9 +71,11 @@ class Host {
   readonly ask = async (act: HostRequest): Promise<{ readonly ready?: TestBox["ready"] }> => {
     const id = ++this.#last;
     const answered = new Promise<HostAnswer>((resolve) => this.#waiting.set(id, resolve));
+    this.#child.ref();
     this.#child.send({ ...act, id });
     const ended = this.#ended.then((): HostAnswer => ({ id, refused: "the process of the boxes has ended" }));
     const answer = await Promise.race([answered, ended]);
+    if (this.#waiting.size === 0) this.#child.unref();
     if ("refused" in answer) throw new Error(`${answer.refused}\n${this.#output}`);
     return answer;
   };
