@@ -15,6 +15,7 @@ import {
   fetchUser,
   type Hall,
   pressKeys,
+  returnToIdleScreen,
   startHallInOwnProcess,
   waitForPricedJobs,
   waitForScreen,
@@ -128,7 +129,7 @@ test("after a jam, the unspent part of a visitor's bank card payment becomes a v
   for (const { id } of await fetchHeldJobs(box)) await box.quoin("job", "delete", id);
   const next = await sendAsVisitor(box);
   await waitForPricedJobs(box, 1);
-  await pressKeys(box, "*");
+  await returnToIdleScreen(box);
   await pressKeys(box, `${next}#`);
   await waitForScreen(box, /to print/);
   await pressKeys(box, "##");

@@ -130,6 +130,18 @@ export const pressKeys = (box: TestBox, typed: string): Promise<unknown> =>
 export const waitForScreen = (box: TestBox, pattern: RegExp): Promise<string> =>
   untilMatch("the terminal's screen", () => readScreenText(box), pattern);
 
+/**
+ * Presses * until the terminal asks for a card. One press may not do: a screen that cannot have been read
+ * yet, such as a voucher's, ignores keys.
+ */
+export async function returnToIdleScreen(box: TestBox): Promise<void> {
+  const pressAndRead = async (): Promise<string> => {
+    await pressKeys(box, "*");
+    return readScreenText(box);
+  };
+  await untilMatch("the idle screen", pressAndRead, /Hold up your card/);
+}
+
 export const tapCard = (box: TestBox, card: string): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: card } });
 

@@ -12,7 +12,7 @@ import { configWithCoins, newDirectory, until } from "../support/box-process.ts"
 import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
 import { openConsole } from "../support/browser/console.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
-import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
+import { pressKeys, returnToIdleScreen, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
 import { addLockedCopier, waitUntil } from "../support/locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
@@ -38,11 +38,7 @@ async function startLibrary(t: TestContext) {
       await kiosk.showsAgain(heading, `change-${name}-${size.width}`);
     }
   };
-  const goIdle = () =>
-    until("the idle screen", async () => {
-      await pressKeys(box, "*");
-      return /Hold up your card/.test(await readScreenText(box)) || undefined;
-    });
+  const goIdle = () => returnToIdleScreen(box);
   /** Leaves, and returns the digits of the voucher on the receipt. */
   const leave = async (amount: string, picture?: string): Promise<string> => {
     await kiosk.press(/Quitter/);

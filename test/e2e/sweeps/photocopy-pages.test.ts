@@ -11,11 +11,11 @@ import { startModule } from "#test/fakes/devices/io-module.ts";
 import { CardOnReader } from "#test/fakes/devices/mdb-adapter.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
-import { hallConfig, newDirectory, until } from "../support/box-process.ts";
+import { hallConfig, newDirectory } from "../support/box-process.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
 import { browserTestMs, openBrowser, openWindow, sizes } from "../support/browser/browser.ts";
 import { openKioskScreen } from "../support/browser/kiosk-screen.ts";
-import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
+import { pressKeys, returnToIdleScreen, startHallInOwnProcess, waitForScreen } from "../support/hall.ts";
 import { addLockedCopier, insertCoin } from "../support/locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
@@ -166,9 +166,6 @@ test("visitors photocopy with coins, by bank card and by phone, pay for a print,
   const library = await startLibrary(t);
   for (const visit of [copyWithCoins, copyByCard, copyByPhone, payForPrint, readDeposit]) {
     await visit(library);
-    await until("the idle screen", async () => {
-      await pressKeys(library.box, "*");
-      return /Hold up your card/.test(await readScreenText(library.box)) || undefined;
-    });
+    await returnToIdleScreen(library.box);
   }
 });
