@@ -1,4 +1,4 @@
-// Formats the last lines of a test run. Scripts parse them, so their form is fixed (`test/README.md`).
+// Formats the last lines of a test run. Scripts parse them, so their form is fixed (`docs/tests.md`).
 import type { FileResult } from "./results.ts";
 
 export interface Step {

@@ -1,6 +1,10 @@
 // Serves the simulated services of Microsoft and Google over HTTPS on loopback, directly and through a proxy
 // under their public names. Mail servers check tokens at an introspection endpoint (RFC 7662), in the form that
 // the example configuration of Dovecot's `oauth2` describes.
+//
+// Error messages are worded differently from the real ones, so a client has to go by status and code. Graph's
+// `$expand`, `$orderby` and filters other than `eq`, `and` and `or` are refused, as is Google's search for
+// groups. Google's `orderBy` is ignored.
 import { once } from "node:events";
 import { createServer as createProxy, type IncomingMessage, type ServerResponse } from "node:http";
 import { createServer } from "node:https";
