@@ -16,8 +16,8 @@ const sources = [
   "daemon/words/**/*.{ts,json}",
   "daemon/features/**/*.{en,fr}.ts",
   "daemon/domain/**/*.ts",
-  "daemon/features/*/routes.ts",
-  "daemon/features/*/routes/**/*.ts",
+  "daemon/features/*/{codes,routes}.ts",
+  "daemon/features/*/{routes,rules,words}/**/*.ts",
   "daemon/http/schemas/*.ts",
   // The manual lists the commands and the settings.
   "daemon/**/{cli.ts,cli/**/*.ts}",

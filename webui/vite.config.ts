@@ -48,7 +48,7 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   ],
   resolve: {
     alias: [
-      { find: /^#words\//, replacement: join(webRoot, "../daemon/words/") },
+      { find: /^#(words|features)\//, replacement: join(webRoot, "../daemon/$1/") },
       // Replace the daemon's translation catalogues with lazily loaded ones, so that a page downloads only the
       // language in use.
       { find: /^\.\.?\/catalogues\.ts$/, replacement: join(webRoot, "shared/languages/catalogues.ts") },

@@ -45,7 +45,7 @@ const withoutStyles = {
 /** Loads a module of the console by its path below `webui/admin/`. The caller declares what it reads of it. */
 export async function loadConsoleModule<Module>(path: string): Promise<Module> {
   const vite = await import(createRequire(join(root, "package.json")).resolve("vite"));
-  const alias = { "#words": join(root, "../daemon/words") };
+  const alias = { "#words": join(root, "../daemon/words"), "#features": join(root, "../daemon/features") };
   const config = { root, plugins: [withoutStyles], resolve: { alias } };
   const { module } = await vite.runnerImport(join(root, "admin", path), config);
   return module;

@@ -5,7 +5,7 @@ import { fill, type Key } from "#words/index.ts";
 // The package.json of the pages cannot point to the daemon's words, so they are looked up from here.
 registerHooks({
   resolve: (name, context, next) =>
-    next(name, name.startsWith("#words/") ? { ...context, parentURL: import.meta.url } : context),
+    next(name, /^#(words|features)\//.test(name) ? { ...context, parentURL: import.meta.url } : context),
 });
 
 /** Loads a module by its path below `webui/`. The caller declares what it reads of it. */
