@@ -1,4 +1,7 @@
 // API routes for copiers: setup, tests with real copies (trials), user codes and the demo's simulated panel.
+import type { TrialResult } from "#domain/printers/copier.ts";
+import type { copierFields } from "#state/fields/printers.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { type BoxId, type CopierName, namePattern } from "#domain/ids.ts";
 import {
@@ -50,7 +53,7 @@ const trialResult = z.object({
     .int()
     .exactOptional()
     .describe("Only for the test with A3 copies: how far the total copy counter advanced."),
-});
+} satisfies ShapeOf<TrialResult>);
 
 const trial = trialResult.extend({
   color: trialResult.exactOptional(),
@@ -106,7 +109,7 @@ export const copierView = z
       .exactOptional()
       .describe("When and why the copier's counter readings were rejected."),
     version,
-  })
+  } satisfies ShapeWithEdited<typeof copierFields, "panel">)
   .meta({ id: "Copier" });
 export type CopierView = z.output<typeof copierView>;
 
@@ -178,7 +181,7 @@ export const routes = defineRoutes("printers", {
         .transform((value) => value as BoxId)
         .exactOptional(),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof copierFields, "panel">),
     answer: copierView,
   },
   "DELETE /api/v1/copiers/{copier}": {

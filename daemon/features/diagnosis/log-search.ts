@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
-import type { LogLine, logRoutes } from "./routes/log.ts";
+import type { LogView, LogLine, logRoutes } from "./routes/log.ts";
 import type { DiagnosisContext } from "./service.ts";
 
 const levelOrder = ["debug", "info", "warn", "error"];
@@ -36,19 +36,11 @@ export async function* findLogLines(
   }
 }
 
-interface LogPage {
-  readonly at: number;
-  readonly lines: LogLine[];
-  readonly more: boolean;
-  /** The time of the oldest line that the log files still hold. */
-  readonly from?: number;
-}
-
 /** Returns the newest lines that match, up to the limit. */
-export async function readLogPage(
+export async function readLogView(
   context: DiagnosisContext,
   query: LogFilter & { readonly limit: number },
-): Promise<LogPage> {
+): Promise<LogView> {
   const at = context.clock.now();
   const lines: LogLine[] = [];
   const oldest = parseLogLine((await context.logFiles.oldest()) ?? "");

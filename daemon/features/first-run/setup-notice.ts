@@ -1,21 +1,13 @@
 // The notice on the machine's own screen: where the box is found, and how to claim it.
 
+import type { ClientAnswer } from "#http/route.ts";
+import type { setupRoutes } from "./routes/setup.ts";
 import { replaceUrlHost } from "#features/network/index.ts";
 import { type Language, say } from "#words/index.ts";
 import type { FirstRunContext } from "./service.ts";
 
 /** The text that the box shows on its own monitor. */
-interface SetupNotice {
-  /** URLs of the box's web pages: by IP address, and by its name on the local network. */
-  readonly pages: string[];
-  /**
-   * Setup instructions with the address, setup code and certificate fingerprint. Absent once the box has an
-   * administrator.
-   */
-  readonly text?: string;
-  /** URL of the console with the setup code included, for a QR code. */
-  readonly link?: string;
-}
+type SetupNotice = ClientAnswer<(typeof setupRoutes)["GET /api/v1/setup/notice"]>;
 
 /**
  * Builds the notice for the box's monitor: its addresses and, until it has an administrator, the setup

@@ -1,4 +1,6 @@
 // Records what each recent import changed, one file per import, so that it can be undone.
+import type { ClientAnswer } from "#http/route.ts";
+import type { importRoutes } from "./routes/imports.ts";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isSubScope } from "#domain/access/role-permissions.ts";
@@ -75,19 +77,7 @@ export interface UnitStep {
 }
 
 /** A summary of a recent import. */
-export interface PastImport {
-  readonly id: string;
-  /** When the import ran, in ms since 1970. */
-  readonly at: number;
-  readonly added: number;
-  readonly changed: number;
-  /** How many departments or activities were imported. Absent for an import of users. */
-  readonly units?: number;
-  /** The sum that the import set out to book. Absent if it had no amounts. */
-  readonly credit?: number;
-  /** True if the import was interrupted. */
-  readonly partial: boolean;
-}
+export type PastImport = ClientAnswer<(typeof importRoutes)["GET /api/v1/imports"]>["imports"][number];
 
 const otherKeys = ["name", "limited", "logins", "release", "endsAt", "listKeys"] as const;
 type ProfileKey = PersonFieldName | (typeof otherKeys)[number];

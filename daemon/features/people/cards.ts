@@ -1,5 +1,7 @@
 // Adds a card to a user.
 
+import type { Call } from "#http/handler.ts";
+import type { userRoutes } from "./routes/users.ts";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -16,12 +18,7 @@ export interface CardParts {
   readonly cardClaims: Pick<CardClaims, "recordOutcome">;
 }
 
-export interface NewCard {
-  readonly number: string;
-  readonly endsAt?: number;
-  /** Ends the user's other cards. */
-  readonly replace?: boolean;
-}
+export type NewCard = Call<(typeof userRoutes)["POST /api/v1/users/{login}/cards"]>["body"];
 
 /**
  * Adds a card to a user. A card that belongs to somebody else is refused, and administrators are notified.

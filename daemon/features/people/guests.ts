@@ -1,5 +1,7 @@
 // Creates guest accounts with a random login, an expiry date, credit, and one code that works both at
 // printers and as the password.
+import type { Call } from "#http/handler.ts";
+import type { guestRoutes } from "./routes/guests.ts";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf } from "#domain/access/role-permissions.ts";
@@ -25,15 +27,7 @@ interface GuestParts extends Pick<Core, "zone" | "random" | "scope"> {
   readonly config: { readonly language: Language };
 }
 
-interface GuestRequest {
-  readonly name?: string;
-  readonly endsAt: number;
-  readonly credit?: Money;
-  readonly creditAs?: NewCreditOrigin;
-  readonly groups?: readonly string[];
-  readonly department?: string;
-  readonly site?: string;
-}
+type GuestRequest = Call<(typeof guestRoutes)["POST /api/v1/guests"]>["body"];
 
 /**
  * The code is also the guest's web password. Eight digits are enough, since five wrong attempts lock the

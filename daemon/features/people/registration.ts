@@ -2,6 +2,8 @@
 // stored until then. Instead, the form data and the code go to the browser in an encrypted token, so any box
 // can finish the registration.
 
+import type { Call } from "#http/handler.ts";
+import type { registrationRoutes } from "./routes/registration.ts";
 import {
   type AttemptParts,
   countOfUnknown,
@@ -31,18 +33,9 @@ interface RegistrationParts extends AttemptParts {
   readonly random: Random;
 }
 
-export interface RegistrationRequest {
-  readonly login: string;
-  readonly name: string;
-  readonly email: string;
-}
+export type RegistrationRequest = Call<(typeof registrationRoutes)["POST /api/v1/registration"]>["body"];
 
-export interface RegistrationProof {
-  readonly token: string;
-  /** The code from the email, as the user typed it. */
-  readonly code: string;
-  readonly password: string;
-}
+export type RegistrationProof = Call<(typeof registrationRoutes)["POST /api/v1/registration/confirmation"]>["body"];
 
 interface EncryptedRequest extends RegistrationRequest {
   readonly code: string;

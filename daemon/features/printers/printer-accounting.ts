@@ -1,6 +1,8 @@
 // Converts a printer's accounting code (a code sent to the printer with each job) from its API form to its
 // stored, encrypted form. The API never returns the code.
 
+import type { Call } from "#http/handler.ts";
+import type { printerRoutes } from "./routes/printers.ts";
 import { refuseWithoutSecret } from "#domain/access/secret-destination.ts";
 import {
   type CodeMake,
@@ -12,12 +14,7 @@ import { badInput, type Refusal } from "#domain/refusal.ts";
 import { decryptCode } from "#printing/printers/accounting-codes.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 
-interface AccountingInput {
-  readonly make: CodeMake | "none";
-  readonly payers?: boolean;
-  readonly code?: string;
-  readonly account?: string;
-}
+type AccountingInput = NonNullable<Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"]["accounting"]>;
 
 interface PrinterChange {
   readonly uri: string;

@@ -1,6 +1,8 @@
 // Finds pages that a printer's counter shows but no job explains, such as photocopies, jobs that bypassed the
 // box, and prints from a USB stick.
 
+import type { ClientAnswer } from "#http/route.ts";
+import type { printerRoutes } from "./routes/printers.ts";
 import type { Core } from "#core.ts";
 import { pricesAt } from "#domain/jobs/charges/price.ts";
 import { type Money, money } from "#domain/money/money.ts";
@@ -12,16 +14,7 @@ import { lastDays } from "#runtime/days.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import type { PrintersContext } from "./service.ts";
 
-export interface UnexplainedDay {
-  /** The date in the local time zone, such as `2026-12-20`. */
-  readonly day: string;
-  readonly pages: number;
-  /**
-   * The least that the pages would have cost, each priced as one A4 side. Pages that the printer counted as
-   * colour use the colour price.
-   */
-  readonly amount: Money;
-}
+export type UnexplainedDay = ClientAnswer<(typeof printerRoutes)["GET /api/v1/printers/{printer}/unexplained"]>["days"][number];
 
 const shownDays = 7;
 

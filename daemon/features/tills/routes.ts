@@ -1,5 +1,9 @@
 // Routes for the cash desk: tills, their payments, receipts and closings.
 
+import type { UnclaimedCash } from "#domain/money/till.ts";
+import type { Vat } from "#domain/money/vat.ts";
+import type { tillFields } from "#state/fields/money.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "#domain/ids.ts";
 import { closingSpans, payForms, tillActs } from "#domain/money/till.ts";
@@ -81,12 +85,12 @@ const tillView = z
       .boolean()
       .describe("The till is filled by a terminal's coin acceptors, and no cashier opens it."),
     unclaimed: z
-      .array(z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }))
+      .array(z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() } satisfies ShapeOf<UnclaimedCash>))
       .describe("Money inserted since the last count whose owner is unknown."),
     ever: z.object(totals).describe("Totals since the till was set up."),
     receipts: z.array(receiptLine).describe("The till's recent receipts, newest first."),
     version,
-  })
+  } satisfies ShapeWithEdited<typeof tillFields, "within">)
   .meta({ id: "Till" });
 export type TillView = z.output<typeof tillView>;
 
@@ -126,7 +130,7 @@ const paymentResult = z.object({
   deferred: z.literal(true).exactOptional(),
 });
 
-const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut });
+const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>);
 
 const receipt = z
   .object({
@@ -223,7 +227,7 @@ export const routes = defineRoutes("books", {
         ),
       here: z.literal(true).exactOptional().describe("Moves the till to the box that receives this request."),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof tillFields, "box" | "within">),
     answer: tillView,
   },
   "DELETE /api/v1/tills/{till}": {

@@ -1,4 +1,6 @@
 // The schema of time ranges on chosen days of the week. Rules and the opening hours of printers use it.
+import type { Hours } from "#domain/limits/opening-hours.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { z } from "zod";
 import { timePattern } from "#domain/limits/opening-hours.ts";
 
@@ -7,4 +9,4 @@ export const hours = z.strictObject({
   from: timeOfDay,
   to: timeOfDay,
   days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional(),
-});
+} satisfies ShapeOf<Hours>);

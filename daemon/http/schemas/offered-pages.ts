@@ -1,4 +1,6 @@
 // Schemas of the pages that quotas offer, in quotes and in ended jobs.
+import type { Offer } from "#domain/limits/offer.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { z } from "zod";
 import { beyondQuotaChoices } from "#domain/limits/quota.ts";
 import { moneyOut } from "./shapes.ts";
@@ -26,6 +28,6 @@ export const offerView = z
       .literal(true)
       .exactOptional()
       .describe("True if this box is cut off, and may be missing offered pages."),
-  })
+  } satisfies ShapeOf<Offer>)
   .describe("What quotas offer of a job that waits. The job's price is what remains to be paid.")
   .meta({ id: "Offer" });

@@ -1,5 +1,9 @@
 // Schemas that several routes share. Their length limits bound what one request can store, and the domain
 // validates the rest.
+import type { PurseStanding } from "#domain/limits/purse.ts";
+import type { ShareStanding } from "#domain/limits/purse.ts";
+import type { UserCard } from "#domain/people/user.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { z } from "zod";
 import { minPasswordLength } from "#domain/access/password-length.ts";
 import { spans } from "#domain/calendar.ts";
@@ -175,7 +179,7 @@ export const cardView = z
     ends: z.string().exactOptional(),
     addedAt: z.int().exactOptional(),
     endsAt: z.int().exactOptional(),
-  })
+  } satisfies ShapeOf<UserCard>)
   .describe(
     "A user's card as that user sees it. `ends` holds the last characters of the card number. `endsAt` is the time at which a temporarily lent card expires.",
   );
@@ -253,7 +257,7 @@ export const shareStanding = z
     span: z.enum(spans),
     left: moneyOut,
     next: z.iso.date(),
-  })
+  } satisfies ShapeOf<ShareStanding>)
   .describe(
     "What a budget lets one member spend in a period, what is left of that, and the day on which it renews.",
   );
@@ -271,7 +275,7 @@ export const purseStanding = z
     credit: moneyOut.exactOptional(),
     usable: usableAmount,
     share: shareStanding.exactOptional(),
-  })
+  } satisfies ShapeOf<PurseStanding>)
   .describe("A purse with the title of its budget. `spendable` is absent where there is no limit.");
 
 export const byName = z

@@ -1,4 +1,7 @@
 // Describes, for the OpenAPI document, what a terminal's screens say about photocopies without an account.
+import type { VisitEnding } from "#domain/printers/copy-offer.ts";
+import type { VisitReceipt } from "#domain/printers/copy-offer.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { z } from "zod";
 import { moneyOut } from "./shapes.ts";
 
@@ -31,13 +34,13 @@ export const visitReceipt = z.object({
   total: moneyOut,
   returned: moneyOut.describe("The change that was given in coins."),
   voucher: z.object({ code: z.string(), amount: moneyOut }).exactOptional(),
-});
+} satisfies ShapeOf<VisitReceipt>);
 
 const ending = z.object({
   receipt: visitReceipt.extend({ link: z.string() }).exactOptional(),
   kept: moneyOut.exactOptional(),
   unsettled: z.object({ code: z.string().exactOptional() }).exactOptional(),
-});
+} satisfies ShapeOf<VisitEnding>);
 
 export const receiptScreen = z.object({
   state: z.literal("receipt"),

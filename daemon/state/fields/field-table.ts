@@ -76,6 +76,11 @@ export type FieldTable<Record> = {
   readonly [Field in FieldOf<Record>]: FieldRule<NonNullable<ValueOf<Record, Field>>, Record>;
 };
 
+/** The fields of a table that an operator edits. */
+export type EditedField<Table> = {
+  [Field in keyof Table]: Table[Field] extends "internal" ? never : Field;
+}[keyof Table];
+
 /** The keys of all texts that a rule needs. */
 export type LabelOf<Rule> = Rule extends readonly (infer Part)[]
   ? LabelOf<Part>

@@ -1,11 +1,10 @@
 // What follows from the table of a printer's fields: which are settings, how they are stored, what level they need.
 import type { Printer } from "#domain/printers/printing.ts";
 import { withoutEmpty } from "../decide/empty-fields.ts";
+import type { EditedField } from "./field-table.ts";
 import { printerFields } from "./printers.ts";
 
-export type PrinterSetting = {
-  [Field in keyof Printer]-?: (typeof printerFields)[Field] extends "internal" ? never : Field;
-}[keyof Printer];
+export type PrinterSetting = EditedField<typeof printerFields>;
 
 /** The settings that are on or off. */
 export type PrinterSwitch = {

@@ -1,4 +1,6 @@
 // The editable fields of a site, group, department or activity, and the menu that closes or deletes it.
+import { defined } from "#words/defined.ts";
+import type { EveryField } from "#shared/api.ts";
 import { Menu } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
@@ -146,24 +148,22 @@ function SiteFacts({ unit }: Props) {
 }
 
 /** Returns what has to be saved to bring a deleted unit back. */
-const toChange = ({
-  kind,
-  title = "",
-  comment = "",
-  manager,
-  closed,
-  zone = "",
-  boxes = [],
-  parents = [],
-  department = "",
-}: UnitView) => ({
-  title,
-  comment,
-  closed,
-  manager: manager?.login ?? "",
-  ...(kind === "site" ? { zone, boxes } : {}),
-  ...(kind === "group" ? { parents, department } : {}),
-});
+function toChange({ kind, manager, audience, ...unit }: UnitView): UnitChange {
+  const { title = "", comment = "", closed, zone = "", boxes = [], parents = [], department = "" } = unit;
+  const isSite = kind === "site";
+  const isGroup = kind === "group";
+  return defined({
+    title,
+    comment,
+    closed,
+    manager: manager?.login ?? "",
+    zone: isSite ? zone : undefined,
+    boxes: isSite ? boxes : undefined,
+    parents: isGroup ? parents : undefined,
+    department: isGroup ? department : undefined,
+    audience,
+  } satisfies EveryField<UnitChange, "version">);
+}
 
 export function UnitMenu({ unit }: Props) {
   const { say } = useWords();

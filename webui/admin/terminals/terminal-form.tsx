@@ -2,7 +2,7 @@
 
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Body, type EveryField, callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -74,10 +74,11 @@ function RemoveTerminalButton({
 }) {
   const { say } = useWords();
   const params = { terminal: name };
+  const body = { printers } satisfies EveryField<Body<"PUT /api/v1/terminals/{terminal}">, "version">;
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/terminals/{terminal}", { params })}
-      back={() => callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers } })}
+      back={() => callApi("PUT /api/v1/terminals/{terminal}", { params, body })}
       sentence={
         screens > 0
           ? say("admin.terminal.removed.screens", { n: screens, name })

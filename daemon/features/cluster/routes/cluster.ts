@@ -1,5 +1,7 @@
 // API routes for the cluster: the status of each box as this box sees it, and founding, growing and shrinking
 // a cluster.
+import type { Precautions } from "#domain/boxes/precautions.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { secretKinds } from "#domain/access/secret-owner.ts";
 import type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
@@ -63,7 +65,7 @@ const clusterView = z
         voters: z.array(z.string()),
         unfit: z.array(z.string()),
         decidingSite: z.string().exactOptional(),
-      })
+      } satisfies ShapeOf<Precautions>)
       .exactOptional(),
     boxes: z.array(boxView),
   })

@@ -1,4 +1,6 @@
 // API routes for the plan for a cut, and for who could print at each box during one.
+import type { BoxForecast } from "#state/cut-forecast.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, moneyOut, version } from "#http/schemas/shapes.ts";
@@ -15,7 +17,7 @@ const boxForecast = z.object({
   decidesAlone: z.literal(true).exactOptional(),
   worstCase: moneyOut,
   sentence: z.string(),
-});
+} satisfies ShapeWith<keyof BoxForecast>);
 
 export const cutPlanRoutes = defineRoutes("cluster", {
   "GET /api/v1/cluster/cut-plan": {

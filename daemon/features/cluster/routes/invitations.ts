@@ -1,4 +1,6 @@
 // API routes that invite boxes from a list of names and places, with one join token for each.
+import type { InvitedBox } from "#domain/boxes/join-token.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
@@ -8,7 +10,7 @@ const invitedBox = z.object({
   name: z.string(),
   place: z.string().exactOptional(),
   site: z.string().exactOptional(),
-});
+} satisfies ShapeOf<InvitedBox>);
 
 export const invitationRoutes = defineRoutes("cluster", {
   "GET /api/v1/cluster/invitations": {

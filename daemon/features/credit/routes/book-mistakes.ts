@@ -1,4 +1,6 @@
 // API routes that list wrongly written ledger rows and add correcting entries.
+import type { Vat } from "#domain/money/vat.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { mistakeKinds } from "#domain/money/book-mistakes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
@@ -14,7 +16,7 @@ const mistake = z
     userName: z.string().exactOptional(),
     amount: moneyOut.exactOptional(),
     vat: z
-      .array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut }))
+      .array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>))
       .exactOptional()
       .describe("VAT that the correcting entry adds, by rate; negative if it removes VAT."),
     debit: moneyOut

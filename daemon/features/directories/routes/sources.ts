@@ -1,4 +1,7 @@
 // API routes that set up, test, run and monitor user sources (LDAP directories, clouds and list files).
+import type { RunCounts } from "#domain/people/user-source.ts";
+import type { sourceFields } from "#state/fields/people.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
@@ -10,6 +13,9 @@ import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
+
+/** The API has one field of options for each kind of source, and names of its own for the secrets. */
+type Unlisted = "options" | "secret" | "sealedKey" | "token";
 
 export const params = z.object({
   source: z
@@ -49,7 +55,7 @@ const unreadSheets = z
   .exactOptional()
   .describe("A sentence that names the sheets of a workbook that are not read.");
 
-const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() });
+const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() } satisfies ShapeOf<RunCounts>);
 
 const run = z
   .object({
@@ -101,7 +107,7 @@ export const sourceView = z
     pushing: pushing.exactOptional(),
     run: run.exactOptional(),
     version,
-  })
+  } satisfies ShapeWithEdited<typeof sourceFields, Unlisted>)
   .meta({ id: "Source" });
 export type SourceView = z.output<typeof sourceView>;
 
@@ -227,7 +233,7 @@ export const sourceRoutes = defineRoutes("people", {
         ),
       clientKey,
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof sourceFields, Unlisted | "kind">),
     answer: sourceView,
   },
   "DELETE /api/v1/sources/{source}": {

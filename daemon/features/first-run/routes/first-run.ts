@@ -1,5 +1,7 @@
 // Routes of the first-run wizard, which follows the creation of the administrator: its progress, and the
 // actions that only the wizard needs.
+import type { Readiness } from "#state/people/headcount.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { declinableSteps, firstSteps } from "#domain/boxes/first-steps.ts";
 import { obstacles, payerKinds } from "#domain/limits/print-terms.ts";
@@ -56,7 +58,7 @@ const readiness = z.object({
         users: z
           .array(z.object({ id: z.string(), login: z.string() }))
           .describe("The first 500, if they cannot print."),
-      }),
+      } satisfies ShapeWith<keyof Readiness>),
     )
     .describe(
       "The people for whom a black page is decided alike, without the caller. Empty while there is no printer.",

@@ -1,4 +1,6 @@
 // API routes for custom fields on jobs, such as an order number.
+import type { JobField } from "#domain/jobs/job-field.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { namePattern } from "#domain/ids.ts";
 import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "#domain/jobs/job-field.ts";
@@ -21,7 +23,7 @@ export const jobField = z
       .max(maxJobFieldChoices)
       .exactOptional()
       .describe("Only these values; absent: any text."),
-  })
+  } satisfies ShapeOf<JobField>)
   .meta({ id: "JobField" });
 export type JobFieldView = z.output<typeof jobField>;
 

@@ -1,4 +1,6 @@
 // API routes with which operators list and manage live and ended jobs.
+import type { RestView } from "#domain/jobs/job-rest.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { senderSteps } from "#domain/jobs/sender-steps.ts";
 import { maxEffectLength } from "#domain/limits/rule-effect.ts";
@@ -157,7 +159,7 @@ export const jobView = z
           .literal(true)
           .exactOptional()
           .describe("Set if the first printer did not confirm the cancellation."),
-      })
+      } satisfies ShapeOf<RestView>)
       .exactOptional()
       .describe("For a rest that waits or prints."),
     review: z.string().exactOptional().describe("Why an administrator should review the job."),

@@ -1,4 +1,6 @@
 // The parts of an import's answer that say what became of the money in the list.
+import type { CreditSums } from "../credit/credit-sums.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { moneyOut, time } from "#http/schemas/shapes.ts";
 
@@ -11,7 +13,7 @@ export const creditSums = z
     unreadable: z.int().describe("Rows whose amount cannot be read, and is in no sum."),
     before: moneyOut,
     after: moneyOut,
-  })
+  } satisfies ShapeOf<CreditSums>)
   .describe(
     "The money in the list and on its accounts: listed = booked + already + refused, and before + booked = after.",
   );

@@ -1,4 +1,7 @@
 // The route that lists the place's networks. They are changed with the establishment, but are not public.
+import type { NamedNetwork } from "#domain/access/place-networks.ts";
+import type { PlaceNetworks } from "#domain/access/place-networks.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { maxNamedNetworks, maxNetworkRanges, networkAccesses } from "#domain/access/place-networks.ts";
 import { defineRoutes } from "#http/route.ts";
@@ -24,16 +27,16 @@ export const placeNetworks = z.strictObject({
         allows: access,
         shared: z.boolean().default(false),
         logins: logins.exactOptional(),
-      }),
+      } satisfies ShapeOf<NamedNetwork>),
     )
     .max(maxNamedNetworks),
   elsewhere: access,
   loginsElsewhere: logins.exactOptional(),
-});
+} satisfies ShapeOf<PlaceNetworks>);
 
 const networksView = z.object({
   named: z.array(
-    z.object({ name: z.string(), ranges: z.array(z.string()), allows: access, shared: z.boolean(), logins }),
+    z.object({ name: z.string(), ranges: z.array(z.string()), allows: access, shared: z.boolean(), logins } satisfies ShapeOf<NamedNetwork>),
   ),
   elsewhere: access,
   loginsElsewhere: logins,

@@ -1,4 +1,6 @@
 // API routes for web push subscriptions, which notify a user while no page is open.
+import type { PushAddress } from "#domain/reports/push-address.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done } from "#http/schemas/shapes.ts";
@@ -28,7 +30,7 @@ export const pushRoutes = defineRoutes("me", {
     who: "person",
     permission: "account",
     ...usualSafeguards,
-    body: z.strictObject({ endpoint, key: secret(100), auth: secret(50) }),
+    body: z.strictObject({ endpoint, key: secret(100), auth: secret(50) } satisfies ShapeOf<PushAddress>),
     answer: done,
   },
   "DELETE /api/v1/me/push": {

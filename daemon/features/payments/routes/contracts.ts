@@ -1,4 +1,6 @@
 // API routes for the contracts with payment providers.
+import type { contractFields } from "#state/fields/money.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { type ContractName, namePattern } from "#domain/ids.ts";
 import { trialResults } from "#domain/money/contract-trial.ts";
@@ -37,7 +39,7 @@ const contractView = z
       .describe("The URL to which the payment provider sends the payer's browser back after the checkout."),
     problem: z.string().exactOptional().describe("The provider's last error message."),
     version,
-  })
+  } satisfies ShapeWithEdited<typeof contractFields>)
   .meta({ id: "PaymentContract" });
 export type PaymentContractView = z.output<typeof contractView>;
 
@@ -104,7 +106,7 @@ export const contractRoutes = defineRoutes("books", {
       amounts: z.array(amount).max(maxAmounts).exactOptional(),
       offered: z.boolean().exactOptional(),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof contractFields, "mode">),
     answer: contractView,
   },
   "DELETE /api/v1/payment-contracts/{contract}": {

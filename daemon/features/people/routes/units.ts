@@ -1,4 +1,6 @@
 // API routes for sites, groups, departments and activities, which share one set of schemas.
+import type { unitFields } from "#state/fields/people.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { audiences, maxParents } from "#domain/people/group-nesting.ts";
 import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
@@ -42,7 +44,7 @@ export const unitView = z
     version: version.describe(
       "0 if this site, group, department or activity has no stored record of its own, and exists only because users refer to it by name.",
     ),
-  })
+  } satisfies ShapeWithEdited<typeof unitFields, "within">)
   .meta({ id: "Unit" });
 export type UnitView = z.output<typeof unitView>;
 

@@ -1,4 +1,6 @@
 // Users and their credentials.
+import type { Standing } from "#state/release/print-obstacles.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { obstacles } from "#domain/limits/print-terms.ts";
 import { personFieldNames } from "#domain/people/person-fields.ts";
@@ -125,7 +127,7 @@ export const userView = z
           .object({ left: z.int(), limit: z.int() })
           .exactOptional()
           .describe("The page or sheet quota of which the user has the least left."),
-      })
+      } satisfies ShapeOf<Standing>)
       .exactOptional()
       .describe(
         "Whether the user can print now. The API includes it for a single user, and in a list if the client asks for `standing`. It is absent for closed users.",

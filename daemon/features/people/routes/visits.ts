@@ -1,4 +1,6 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
+import type { VisitorPrice } from "#state/prices/visitor-prices.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
@@ -13,7 +15,7 @@ const visitorPrice = z.object({
   size: z.enum(["a4", "a3"]),
   mono: priceRange.exactOptional(),
   color: priceRange.exactOptional(),
-});
+} satisfies ShapeOf<VisitorPrice>);
 export type VisitorPriceView = z.output<typeof visitorPrice>;
 
 export const visitBill = z

@@ -1,4 +1,8 @@
 // Routes of price profiles.
+import type { CopierPrices } from "#domain/jobs/charges/price.ts";
+import type { LargeFormatPrices } from "#domain/jobs/charges/size-price.ts";
+import type { priceFields } from "#state/fields/money.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import {
   largeFormatMeasures,
@@ -40,7 +44,7 @@ export const buildTariffSchema = <T extends z.ZodType>(price: T) =>
     );
 const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
   z
-    .strictObject({ by: z.enum(largeFormatMeasures), mono: price, color: price })
+    .strictObject({ by: z.enum(largeFormatMeasures), mono: price, color: price } satisfies ShapeOf<LargeFormatPrices>)
     .describe(
       "Prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor.",
     );
@@ -56,7 +60,7 @@ const vat = z
   );
 const buildCopierPricesSchema = <T extends z.ZodType>(price: T) => {
   const each = price.exactOptional();
-  return z.object({ mono: each, color: each, scan: each, fax: each });
+  return z.object({ mono: each, color: each, scan: each, fax: each } satisfies ShapeOf<CopierPrices>);
 };
 const pricesOut = {
   mono: moneyOut,
@@ -86,7 +90,7 @@ export const priceView = z
       .object({ day, ...pricesOut })
       .exactOptional()
       .describe("Scheduled prices, which apply from the start of `day` in the box's time zone."),
-  })
+  } satisfies ShapeWithEdited<typeof priceFields, "within">)
   .meta({ id: "Price" });
 export type PriceView = z.output<typeof priceView>;
 
@@ -151,7 +155,7 @@ export const priceRoutes = defineRoutes("prices", {
           "The day from which these prices apply. `never` applies them now and cancels any scheduled change.",
         ),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof priceFields, "next" | "within">),
     answer: priceView,
   },
   "DELETE /api/v1/prices/{price}": {

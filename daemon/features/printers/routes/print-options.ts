@@ -1,5 +1,9 @@
 // API schemas for print options: those a printer supports, those a job or a queue's defaults select, and
 // their prices.
+import type { LoadedTray } from "#domain/jobs/options/print-options.ts";
+import type { OptionChoice } from "#domain/jobs/options/option-choices.ts";
+import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { finishKinds } from "#domain/jobs/options/finishings.ts";
 import { isOptionName } from "#domain/jobs/options/print-options.ts";
@@ -14,7 +18,7 @@ export const optionValues = z
   );
 
 export const optionChoice = z
-  .object({ name: optionName, value: z.string(), values: z.array(z.string()) })
+  .object({ name: optionName, value: z.string(), values: z.array(z.string()) } satisfies ShapeOf<OptionChoice>)
   .describe(
     'A print option with its current value and all possible values. The first possible value means "not set".',
   );
@@ -24,13 +28,13 @@ export const loadedTray = z.object({
   tray: z.string(),
   media: z.string().exactOptional(),
   paperType: z.string().exactOptional(),
-});
+} satisfies ShapeOf<LoadedTray>);
 
 export const queueDefaults = z.strictObject({
   color: z.enum(["auto", "monochrome"]).exactOptional(),
   sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
   options: optionValues.exactOptional(),
-});
+} satisfies ShapeOf<QueueDefaults>);
 export type QueueDefaultsView = z.output<typeof queueDefaults>;
 
 /** Builds the schema of the prices for each kind of finishing, such as stapling. */

@@ -1,5 +1,9 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 
+import type { LifeCount } from "#domain/printers/printing.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
@@ -23,7 +27,6 @@ const maxGroupsOfPrinter = 20;
 
 /** A printer's settings as the API names them. Its answers show each of them, and its PUT takes each. */
 export type ApiSetting = Exclude<PrinterSetting, "open"> | "hours";
-type ShapeWithSettings = Record<ApiSetting, z.ZodType> & z.ZodRawShape;
 
 export type { PrinterSwitch };
 
@@ -35,7 +38,7 @@ const supply = z
     low: z.literal(true).exactOptional(),
     waste: z.literal(true).exactOptional(),
     colors: z.array(z.string()),
-  })
+  } satisfies ShapeOf<Supply>)
   .describe(
     'A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known. `some` means that the printer only reports "not empty".',
   );
@@ -47,7 +50,7 @@ const paperLevel = z
     state: z.enum(paperStates).describe("some: not empty; other: the tray has no level to report."),
     level: z.int().min(0).max(100).exactOptional().describe("Percent."),
     sheets: z.int().exactOptional(),
-  })
+  } satisfies ShapeOf<PaperLevel>)
   .describe("Paper in a tray, as the printer reports it.");
 
 /** A fault or a low supply. `supply` is the printer's own word for the supply. */
@@ -165,7 +168,7 @@ export const printerView = z
       .array(currentAlert)
       .exactOptional()
       .describe("The printer's current alerts, with the most serious first. Absent if it has none."),
-  } satisfies ShapeWithSettings)
+  } satisfies ShapeWith<ApiSetting>)
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
 
@@ -253,7 +256,7 @@ export const printerRoutes = defineRoutes("printers", {
         ),
       kept: z.string().max(10_000).exactOptional(),
       version: version.exactOptional(),
-    } satisfies ShapeWithSettings),
+    } satisfies ShapeWith<ApiSetting>),
     answer: z.object({ printer: printerView, reached: z.boolean(), sentence: z.string().exactOptional() }),
   },
   "GET /api/v1/printer-states": {
@@ -281,7 +284,7 @@ export const printerRoutes = defineRoutes("printers", {
       recentJams: z.int().describe("The number of jams in the last 30 days."),
       waiting: z.int(),
       counter: z
-        .object({ unit: z.enum(["impressions", "sheets"]), count: z.int(), color: z.int().exactOptional() })
+        .object({ unit: z.enum(["impressions", "sheets"]), count: z.int(), color: z.int().exactOptional() } satisfies ShapeOf<LifeCount>)
         .exactOptional()
         .describe("The printer's own lifetime counter, as this box last read it."),
     }),

@@ -1,4 +1,6 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
+import type { Retention } from "#domain/people/personal-data-retention.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { time, typedLogin } from "#http/schemas/shapes.ts";
@@ -48,7 +50,7 @@ export const privacyRoutes = defineRoutes("people", {
       log: days.exactOptional(),
       money: days.exactOptional(),
       backups: days.exactOptional(),
-    }),
+    } satisfies ShapeOf<Retention>),
     answer: privacyView,
   },
   "GET /api/v1/users/{login}/data": {

@@ -1,10 +1,17 @@
 // Routes that configure external sign-in services: CAS, OpenID Connect and SAML.
+import type { MetadataRead } from "#domain/access/identity-provider.ts";
+import type { ServiceProviderUrls } from "../providers/protocol.ts";
+import type { providerFields } from "#state/fields/people.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { matchedFields, metadataProblems, providerKinds } from "#domain/access/identity-provider.ts";
 import { namePattern, type ProviderName } from "#domain/ids.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, longText, time, version } from "#http/schemas/shapes.ts";
 import { adviceCodes } from "../providers/advice-codes.ts";
+
+/** The API calls the first two `fenced` and `forOperators`. The last comes from the metadata. */
+type Unlisted = "fence" | "operators" | "signOutAnswer";
 
 const params = z.object({
   service: z
@@ -78,7 +85,7 @@ export const signInServiceView = z
         signOut: z.string(),
         afterSignOut: z.string(),
         start: z.string(),
-      })
+      } satisfies ShapeOf<ServiceProviderUrls>)
       .exactOptional()
       .describe("The box's URLs to register at the service. Absent until the box has a public name."),
     metadataRead: z
@@ -86,13 +93,13 @@ export const signInServiceView = z
         at: time,
         validUntil: time.exactOptional(),
         failed: z.object({ at: time, problem: z.enum(metadataProblems), told: z.string() }).exactOptional(),
-      })
+      } satisfies ShapeOf<MetadataRead>)
       .exactOptional()
       .describe(
         "When the metadata was last read from its address, until when it holds, and why the last try failed.",
       ),
     version,
-  })
+  } satisfies ShapeWithEdited<typeof providerFields, Unlisted>)
   .meta({ id: "SignInService" });
 export type SignInServiceView = z.output<typeof signInServiceView>;
 
@@ -149,7 +156,7 @@ export const signInServiceRoutes = defineRoutes("people", {
       secret: longText.exactOptional(),
       ...editableFields,
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof providerFields, Unlisted>),
     answer: signInServiceView,
   },
   "DELETE /api/v1/sign-in-services/{service}": {

@@ -1,4 +1,6 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
+import type { CardForm } from "#domain/printers/reader-profile.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
@@ -23,7 +25,7 @@ export const cardForm = z
     keepBits: bits.exactOptional(),
     write: z.enum(notation).exactOptional(),
     digits: characters.exactOptional(),
-  })
+  } satisfies ShapeOf<CardForm>)
   .describe(
     "Rules that turn a reader's raw text into a card number, applied in this order. Absent rules are skipped.",
   )

@@ -1,4 +1,6 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
+import type { terminalFields } from "#state/fields/printers.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import {
@@ -51,7 +53,7 @@ export const terminalView = z
     version,
     screens: z.int(),
     devices: z.array(terminalDevice),
-  })
+  } satisfies ShapeWithEdited<typeof terminalFields>)
   .meta({ id: "Terminal" });
 export type TerminalView = z.output<typeof terminalView>;
 export const screenView = z
@@ -84,7 +86,7 @@ export const terminalRoutes = defineRoutes("terminals", {
     body: z.strictObject({
       printers: z.array(printerName).min(1).max(maxTerminalPrinters),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeWithEdited<typeof terminalFields>),
     answer: terminalView,
   },
   "DELETE /api/v1/terminals/{terminal}": {

@@ -1,5 +1,7 @@
 // Routes for the phone of a visitor who photocopies: the prices, opening the copier, and the receipt.
 
+import type { Vat } from "#domain/money/vat.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, moneyOut, time } from "#http/schemas/shapes.ts";
@@ -54,7 +56,7 @@ export const walkUpRoutes = defineRoutes("me", {
       issuer: z.string().exactOptional(),
       currency: z.string(),
       zone: z.string(),
-      vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })),
+      vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>)),
       visit: z
         .object({
           paid: moneyOut,

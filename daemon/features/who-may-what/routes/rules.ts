@@ -1,4 +1,6 @@
 // Print rules, and their simulation on past jobs.
+import type { RuleTrial } from "#domain/limits/rule-trial.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { jobSources } from "#domain/jobs/job.ts";
 import { maxWatermarkMessageLength } from "#domain/jobs/watermark.ts";
@@ -166,7 +168,7 @@ export const ruleRoutes = defineRoutes("prices", {
           }),
         )
         .describe("The newest prints that the rule matched."),
-    }),
+    } satisfies ShapeWith<keyof RuleTrial>),
   },
   "GET /api/v1/rules": {
     summary: {
