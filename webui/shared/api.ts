@@ -57,7 +57,10 @@ export type Answer<N extends RouteName> = ClientAnswer<Contract[N]>;
 export type Body<N extends RouteName> = NonNullable<FieldOf<ApiInput<N>, "body">>;
 
 /** For use with `satisfies`, where a request must name every field of its body, as an undo must. */
-export type EveryField<Fields, Except extends keyof Fields = never> = Record<Exclude<keyof Fields, Except>, unknown>;
+export type EveryField<Fields, Except extends keyof Fields = never> = Record<
+  Exclude<keyof Fields, Except>,
+  unknown
+>;
 
 /** An argument that may be left out if the route needs no input. */
 export type OptionalIfEmpty<Input, Options> = object extends Input ? [options?: Options] : [options: Options];

@@ -1,9 +1,8 @@
 // API routes for copiers: setup, tests with real copies (trials), user codes and the demo's simulated panel.
-import type { TrialResult } from "#domain/printers/copier.ts";
-import type { copierFields } from "#state/fields/printers.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { type BoxId, type CopierName, namePattern } from "#domain/ids.ts";
+import type { TrialResult } from "#domain/printers/copier.ts";
 import {
   codeResets,
   copierControls,
@@ -16,6 +15,7 @@ import {
 } from "#domain/printers/copier.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   done,
   priceName,
@@ -25,6 +25,7 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
+import type { copierFields } from "#state/fields/printers.ts";
 import { panelRoutes } from "./routes/panel.ts";
 
 export type { PanelView } from "./routes/panel.ts";

@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
-import type { LogView, LogLine, logRoutes } from "./routes/log.ts";
+import type { LogLine, LogView, logRoutes } from "./routes/log.ts";
 import type { DiagnosisContext } from "./service.ts";
 
 const levelOrder = ["debug", "info", "warn", "error"];
@@ -37,7 +37,7 @@ export async function* findLogLines(
 }
 
 /** Returns the newest lines that match, up to the limit. */
-export async function readLogView(
+export async function readLogPage(
   context: DiagnosisContext,
   query: LogFilter & { readonly limit: number },
 ): Promise<LogView> {

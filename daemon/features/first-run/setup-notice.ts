@@ -1,9 +1,9 @@
 // The notice on the machine's own screen: where the box is found, and how to claim it.
 
-import type { ClientAnswer } from "#http/route.ts";
-import type { setupRoutes } from "./routes/setup.ts";
 import { replaceUrlHost } from "#features/network/index.ts";
+import type { ClientAnswer } from "#http/route.ts";
 import { type Language, say } from "#words/index.ts";
+import type { setupRoutes } from "./routes/setup.ts";
 import type { FirstRunContext } from "./service.ts";
 
 /** The text that the box shows on its own monitor. */

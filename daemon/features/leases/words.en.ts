@@ -78,6 +78,8 @@ export const leases = {
   "lease.minimum.color": "Minimum of colour pages",
   "lease.included-period": "These pages count",
   "lease.price.black": "Black click before VAT",
+  "lease.thousand.black": "1,000 black clicks before VAT",
+  "lease.thousand.color": "1,000 colour clicks before VAT",
   "lease.price.color": "Colour click before VAT",
   "lease.prices-from": "New prices apply from",
   "lease.prices-from.hint": "Earlier invoices keep the old prices. Leave empty to correct a typing mistake.",

@@ -81,6 +81,8 @@ export const leases: Translation<typeof english> = {
   "lease.minimum.color": "Minimum de pages couleur",
   "lease.included-period": "Périodicité de ces volumes",
   "lease.price.black": "Clic noir HT",
+  "lease.thousand.black": "1 000 clics noirs HT",
+  "lease.thousand.color": "1 000 clics couleur HT",
   "lease.price.color": "Clic couleur HT",
   "lease.prices-from": "Nouveaux prix à partir du",
   "lease.prices-from.hint":

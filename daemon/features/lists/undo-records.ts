@@ -1,6 +1,5 @@
 // Records what each recent import changed, one file per import, so that it can be undone.
-import type { ClientAnswer } from "#http/route.ts";
-import type { importRoutes } from "./routes/imports.ts";
+
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isSubScope } from "#domain/access/role-permissions.ts";
@@ -14,10 +13,12 @@ import { isPersonField, type PersonFieldName } from "#domain/people/person-field
 import type { PrintCode, RoleScope, User } from "#domain/people/user.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { CreditTerms } from "#features/credit/index.ts";
+import type { ClientAnswer } from "#http/route.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { readLongJsonFile, replaceLongJsonFile } from "#runtime/formats/long-json-file.ts";
 import type { ImportedCredit } from "./credit/credit-import.ts";
 import { importFields } from "./reading/import-fields.ts";
+import type { importRoutes } from "./routes/imports.ts";
 
 /**
  * The steps of one import. They are written before the first step runs, so that even an interrupted import

@@ -1,16 +1,16 @@
 // Adds a card to a user.
 
-import type { Call } from "#http/handler.ts";
-import type { userRoutes } from "./routes/users.ts";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Outcome } from "#state/commands.ts";
 import { cardReplacementsFrom } from "#state/feature-levels.ts";
 import type { CardClaims } from "./card-conflicts.ts";
+import type { userRoutes } from "./routes/users.ts";
 
 export interface CardParts {
   readonly accounting: Pick<Accounting, "execute" | "query">;

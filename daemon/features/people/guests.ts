@@ -1,23 +1,24 @@
 // Creates guest accounts with a random login, an expiry date, credit, and one code that works both at
 // printers and as the password.
-import type { Call } from "#http/handler.ts";
-import type { guestRoutes } from "./routes/guests.ts";
+
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf } from "#domain/access/role-permissions.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
-import { defaultLastDay, type NewCreditOrigin } from "#domain/money/credit-origin.ts";
+import { defaultLastDay } from "#domain/money/credit-origin.ts";
 import { findGrantPlan, yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { bookCredit, type CreditTerms } from "#features/credit/index.ts";
 import { type ActSize, creditSize } from "#http/approvals/request-size.ts";
+import type { Call } from "#http/handler.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { type Language, say } from "#words/index.ts";
+import type { guestRoutes } from "./routes/guests.ts";
 import { assignUserCode, randomDigits } from "./sign-in-code-generator.ts";
 
 interface GuestParts extends Pick<Core, "zone" | "random" | "scope"> {

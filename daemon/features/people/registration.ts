@@ -2,8 +2,6 @@
 // stored until then. Instead, the form data and the code go to the browser in an encrypted token, so any box
 // can finish the registration.
 
-import type { Call } from "#http/handler.ts";
-import type { registrationRoutes } from "./routes/registration.ts";
 import {
   type AttemptParts,
   countOfUnknown,
@@ -18,11 +16,13 @@ import { mailboxOf } from "#domain/people/mailbox.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
 import { type Language, say } from "#words/index.ts";
+import type { registrationRoutes } from "./routes/registration.ts";
 import { randomDigits } from "./sign-in-code-generator.ts";
 
 interface RegistrationParts extends AttemptParts {
@@ -35,7 +35,9 @@ interface RegistrationParts extends AttemptParts {
 
 export type RegistrationRequest = Call<(typeof registrationRoutes)["POST /api/v1/registration"]>["body"];
 
-export type RegistrationProof = Call<(typeof registrationRoutes)["POST /api/v1/registration/confirmation"]>["body"];
+export type RegistrationProof = Call<
+  (typeof registrationRoutes)["POST /api/v1/registration/confirmation"]
+>["body"];
 
 interface EncryptedRequest extends RegistrationRequest {
   readonly code: string;

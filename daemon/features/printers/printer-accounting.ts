@@ -1,20 +1,21 @@
 // Converts a printer's accounting code (a code sent to the printer with each job) from its API form to its
 // stored, encrypted form. The API never returns the code.
 
-import type { Call } from "#http/handler.ts";
-import type { printerRoutes } from "./routes/printers.ts";
 import { refuseWithoutSecret } from "#domain/access/secret-destination.ts";
 import {
-  type CodeMake,
   type CodeSecret,
   isValidCodeForMake,
   type PrinterAccounting,
 } from "#domain/printers/accounting-code.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
 import { decryptCode } from "#printing/printers/accounting-codes.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
+import type { printerRoutes } from "./routes/printers.ts";
 
-type AccountingInput = NonNullable<Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"]["accounting"]>;
+type AccountingInput = NonNullable<
+  Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"]["accounting"]
+>;
 
 interface PrinterChange {
   readonly uri: string;

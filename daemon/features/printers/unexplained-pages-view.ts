@@ -1,20 +1,22 @@
 // Finds pages that a printer's counter shows but no job explains, such as photocopies, jobs that bypassed the
 // box, and prints from a USB stick.
 
-import type { ClientAnswer } from "#http/route.ts";
-import type { printerRoutes } from "./routes/printers.ts";
 import type { Core } from "#core.ts";
 import { pricesAt } from "#domain/jobs/charges/price.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { money } from "#domain/money/money.ts";
 import { maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import { findUnexplainedPagesByDay } from "#domain/printers/unexplained-pages.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
+import type { ClientAnswer } from "#http/route.ts";
 import { lastDays } from "#runtime/days.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
+import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 
-export type UnexplainedDay = ClientAnswer<(typeof printerRoutes)["GET /api/v1/printers/{printer}/unexplained"]>["days"][number];
+export type UnexplainedDay = ClientAnswer<
+  (typeof printerRoutes)["GET /api/v1/printers/{printer}/unexplained"]
+>["days"][number];
 
 const shownDays = 7;
 

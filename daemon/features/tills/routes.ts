@@ -1,14 +1,13 @@
 // Routes for the cash desk: tills, their payments, receipts and closings.
 
-import type { UnclaimedCash } from "#domain/money/till.ts";
-import type { Vat } from "#domain/money/vat.ts";
-import type { tillFields } from "#state/fields/money.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "#domain/ids.ts";
+import type { UnclaimedCash } from "#domain/money/till.ts";
 import { closingSpans, payForms, tillActs } from "#domain/money/till.ts";
+import type { Vat } from "#domain/money/vat.ts";
 import { visitBill } from "#features/people/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   amount,
   byName,
@@ -23,6 +22,7 @@ import {
   usableAmount,
   version,
 } from "#http/schemas/shapes.ts";
+import type { tillFields } from "#state/fields/money.ts";
 
 export const tillName = z
   .string()
@@ -85,7 +85,13 @@ const tillView = z
       .boolean()
       .describe("The till is filled by a terminal's coin acceptors, and no cashier opens it."),
     unclaimed: z
-      .array(z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() } satisfies ShapeOf<UnclaimedCash>))
+      .array(
+        z.object({
+          at: time,
+          amount: moneyOut.exactOptional(),
+          coins: z.int().exactOptional(),
+        } satisfies ShapeOf<UnclaimedCash>),
+      )
       .describe("Money inserted since the last count whose owner is unknown."),
     ever: z.object(totals).describe("Totals since the till was set up."),
     receipts: z.array(receiptLine).describe("The till's recent receipts, newest first."),

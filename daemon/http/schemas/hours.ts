@@ -1,8 +1,9 @@
 // The schema of time ranges on chosen days of the week. Rules and the opening hours of printers use it.
-import type { Hours } from "#domain/limits/opening-hours.ts";
-import type { ShapeOf } from "./shape-of.ts";
+
 import { z } from "zod";
+import type { Hours } from "#domain/limits/opening-hours.ts";
 import { timePattern } from "#domain/limits/opening-hours.ts";
+import type { ShapeOf } from "./shape-of.ts";
 
 const timeOfDay = z.string().regex(timePattern);
 export const hours = z.strictObject({

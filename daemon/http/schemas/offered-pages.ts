@@ -1,8 +1,9 @@
 // Schemas of the pages that quotas offer, in quotes and in ended jobs.
-import type { Offer } from "#domain/limits/offer.ts";
-import type { ShapeOf } from "./shape-of.ts";
+
 import { z } from "zod";
+import type { Offer } from "#domain/limits/offer.ts";
 import { beyondQuotaChoices } from "#domain/limits/quota.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { moneyOut } from "./shapes.ts";
 
 export const offeredUse = z

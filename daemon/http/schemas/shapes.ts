@@ -1,9 +1,6 @@
 // Schemas that several routes share. Their length limits bound what one request can store, and the domain
 // validates the rest.
-import type { PurseStanding } from "#domain/limits/purse.ts";
-import type { ShareStanding } from "#domain/limits/purse.ts";
-import type { UserCard } from "#domain/people/user.ts";
-import type { ShapeOf } from "./shape-of.ts";
+
 import { z } from "zod";
 import { minPasswordLength } from "#domain/access/password-length.ts";
 import { spans } from "#domain/calendar.ts";
@@ -18,11 +15,13 @@ import {
 } from "#domain/ids.ts";
 import { optionNames } from "#domain/jobs/options/option-choices.ts";
 import { normalizeWatermarkNumber, watermarkNumberPattern } from "#domain/jobs/watermark.ts";
-import type { Purse } from "#domain/limits/purse.ts";
+import type { Purse, PurseStanding, ShareStanding } from "#domain/limits/purse.ts";
 import { usableReasons } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { maxOwnGroups } from "#domain/people/group-nesting.ts";
 import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "#domain/people/login.ts";
+import type { UserCard } from "#domain/people/user.ts";
+import type { ShapeOf } from "./shape-of.ts";
 
 /**
  * The length limit of free text. It is longer than any real name or reason, but short enough for one line of

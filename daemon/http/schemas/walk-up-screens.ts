@@ -1,8 +1,8 @@
 // Describes, for the OpenAPI document, what a terminal's screens say about photocopies without an account.
-import type { VisitEnding } from "#domain/printers/copy-offer.ts";
-import type { VisitReceipt } from "#domain/printers/copy-offer.ts";
-import type { ShapeOf } from "./shape-of.ts";
+
 import { z } from "zod";
+import type { VisitEnding, VisitReceipt } from "#domain/printers/copy-offer.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { moneyOut } from "./shapes.ts";
 
 const optionalFlag = z.literal(true).exactOptional();

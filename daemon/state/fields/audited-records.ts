@@ -1,5 +1,6 @@
 // Lists, for each audited act, the records that it changes and their tables of fields. An audit row's values are
 // found by comparing what the command has written with what that replaces.
+
 import { vatRuleSet } from "#domain/money/vat.ts";
 import { unitKinds } from "#domain/people/organisational-unit.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
@@ -10,6 +11,7 @@ import { auditChangesFrom, everyFieldAuditedFrom, hasLevel } from "../feature-le
 import { readRightsRow } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import type { Prefix, Records } from "../storage/keys.ts";
+import { extraRecords } from "../storage/record-list.ts";
 import type { RecordChange } from "../storage/record-table.ts";
 import type { TableName, Tables } from "../storage/table-records.ts";
 import { readTable } from "../storage/tables.ts";
@@ -97,7 +99,7 @@ export const auditedRecords = [
     printers.readerProfileFields,
   ),
 
-  audit(["price set", "price removed"], under("/q/price/"), money.priceFields),
+  audit(["price set", "price removed"], under("/q/price/"), money.priceProfileFields),
   audit(["regular grant set", "regular grant removed"], ofGroup("grant-plans"), money.grantPlanFields),
   audit(["till added", "till changed", "till removed"], under("/q/till/", byName), money.tillFields),
   audit(contractActs, under("/q/contract/"), money.contractFields),
@@ -141,6 +143,7 @@ export const auditedRecords = [
       each: { fields: establishment.jobFieldFields },
     },
   }),
+  audit(["print room set"], under("/q/print-room"), establishment.printRoomFields),
   audit(["scans set"], under("/q/scanning"), establishment.scanningFields),
   audit(
     ["nightly backup set", "nightly backup removed"],
@@ -154,6 +157,11 @@ export const auditedRecords = [
     establishment.reportMailFields,
   ),
   audit(["webhook set", "webhook removed"], entriesOf(under("/q/webhooks")), establishment.webhookFields),
+
+  // The compiler cannot see the labels of the extras here. The test that changes every field reads them.
+  ...extraRecords.flatMap(([prefix, { audit: own }]) =>
+    own ? [audit(own.acts, under(prefix), own.fields)] : [],
+  ),
 ];
 
 type KnownRecord = (typeof auditedRecords)[number];

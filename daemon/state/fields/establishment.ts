@@ -1,5 +1,6 @@
 // The fields of what is set for the whole establishment: its description, calendar, scans, backups and exports.
 // `field-table.ts` explains the entries.
+
 import type { ApprovalRule } from "#domain/access/approval.ts";
 import { describeNetworks } from "#domain/access/place-networks.ts";
 import type { CutPlan } from "#domain/boxes/cut-plan.ts";
@@ -7,6 +8,7 @@ import type { Establishment } from "#domain/boxes/establishment.ts";
 import type { BackupSecrets, NightlyBackup } from "#domain/boxes/nightly-backup.ts";
 import type { PlaceCalendar } from "#domain/boxes/place-calendar.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
+import type { PrintRoom, PrintRoomOption } from "#domain/jobs/print-room-order.ts";
 import type { Scanning } from "#domain/jobs/scans/scan.ts";
 import { toHoursText } from "#domain/limits/opening-hours.ts";
 import type { Retention } from "#domain/people/personal-data-retention.ts";
@@ -83,6 +85,19 @@ export const jobFieldFields = {
   required: { audit: "switch", label: "field.required" },
   choices: { audit: "text", label: "field.choices" },
 } as const satisfies FieldTable<JobField>;
+
+const pricedOptions = <const Label extends string>(label: Label) =>
+  ({
+    identify: ({ name }: PrintRoomOption) => [name, name] as const,
+    each: { audit: "money", label, read: ({ price }: PrintRoomOption) => price },
+  }) as const;
+
+export const printRoomFields = {
+  open: { audit: "switch", label: "orders.open" },
+  papers: pricedOptions("orders.papers.price"),
+  bindings: pricedOptions("orders.bindings.price"),
+  version: "internal",
+} as const satisfies FieldTable<PrintRoom>;
 
 export const scanningFields = {
   to: { audit: "word", storedAs: "scansTo" },

@@ -67,7 +67,7 @@ const prices = {
   groups: { each: { audit: "permille", label: "rule.percent" } },
 } as const satisfies FieldTable<Prices>;
 
-export const priceFields = {
+export const priceProfileFields = {
   name: "internal",
   ...prices,
   next: [

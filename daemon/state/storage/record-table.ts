@@ -1,6 +1,9 @@
 // Defines what an extra tells the core about each kind of record that it stores. `record-list.ts` lists the tables.
+
 import type { Actor } from "#domain/access/actor.ts";
 import type { Effect } from "#domain/access/safeguards.ts";
+import type { AuditAct } from "#domain/reports/audit-acts.ts";
+import type { FieldTable } from "../fields/field-table.ts";
 
 export interface RecordChange<R> {
   readonly before: R | undefined;
@@ -13,6 +16,8 @@ export interface RecordEntry<R> {
    * backup or a way to sign in.
    */
   readonly effects: "none" | ((change: RecordChange<R>, by: Actor) => readonly Effect[]);
+  /** For a record that an operator edits: the acts that change it, and how the audit shows each field. */
+  readonly audit?: { readonly acts: readonly AuditAct[]; readonly fields: FieldTable<R> };
   /** Keeps the records parsed in memory, for queries that list them often (`kept-records.ts`). */
   readonly isKept?: true;
   /** The key ends in a printer's name or `copier:NAME`, and the record is deleted with that device. */

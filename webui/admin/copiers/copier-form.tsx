@@ -4,7 +4,7 @@ import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useAction } from "#shared/actions.ts";
-import { type Body, type EveryField, callApi } from "#shared/api.ts";
+import { type Body, callApi, type EveryField } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
@@ -57,7 +57,8 @@ const toDraft = ({
 });
 
 /** If no box is chosen, omit the field: the copier is then assigned to the box that handles the request. */
-const toRequestBody = <Values extends Draft>({ box, ...draft }: Values) => (box === "" ? draft : { ...draft, box });
+const toRequestBody = <Values extends Draft>({ box, ...draft }: Values) =>
+  box === "" ? draft : { ...draft, box };
 
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
@@ -242,7 +243,10 @@ function RemoveCopierButton({ copier, done }: { readonly copier: CopierView; rea
   const { say } = useWords();
   const params = { copier: copier.name };
   const { title = "", price = "" } = copier;
-  const restored = { title, price, ...toDraft(copier) } satisfies EveryField<Body<"PUT /api/v1/copiers/{copier}">, "version">;
+  const restored = { title, price, ...toDraft(copier) } satisfies EveryField<
+    Body<"PUT /api/v1/copiers/{copier}">,
+    "version"
+  >;
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/copiers/{copier}", { params })}

@@ -4,7 +4,7 @@ import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { type Body, type EveryField, callApi } from "#shared/api.ts";
+import { type Body, callApi, type EveryField } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
@@ -266,13 +266,20 @@ function RemoveSourceButton({ source, done }: { readonly source: SourceView; rea
   const { name, title = name, order, domains, paused, directory, cloud, list, scim } = source;
   const params = { source: name };
   // The key is gone with the source, and a certificate is not saved without it.
-  const body = defined({ title, order, domains, paused, directory: directory && withoutCertificate(directory), cloud, list, scim } satisfies EveryField<Body<"PUT /api/v1/sources/{source}">, "version" | "password" | "clientKey">);
+  const body = defined({
+    title,
+    order,
+    domains,
+    paused,
+    directory: directory && withoutCertificate(directory),
+    cloud,
+    list,
+    scim,
+  } satisfies EveryField<Body<"PUT /api/v1/sources/{source}">, "version" | "password" | "clientKey">);
   return (
     <RemoveButton
       act={() => callApi("DELETE /api/v1/sources/{source}", { params })}
-      back={() =>
-        callApi("PUT /api/v1/sources/{source}", { params, body })
-      }
+      back={() => callApi("PUT /api/v1/sources/{source}", { params, body })}
       sentence={say("source.removed", { name: title })}
       done={done}
     />

@@ -1,15 +1,16 @@
 // The editable fields of a site, group, department or activity, and the menu that closes or deletes it.
-import { defined } from "#words/defined.ts";
-import type { EveryField } from "#shared/api.ts";
+
 import { Menu } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "#features/people/routes/units.ts";
 import { useAction } from "#shared/actions.ts";
+import type { EveryField } from "#shared/api.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
+import { defined } from "#words/defined.ts";
 import { clusterQuery } from "../cluster/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";

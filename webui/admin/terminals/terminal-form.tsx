@@ -2,7 +2,7 @@
 
 import type { SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { type Body, type EveryField, callApi } from "#shared/api.ts";
+import { type Body, callApi, type EveryField } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";

@@ -1,13 +1,14 @@
 // API routes for the cluster: the status of each box as this box sees it, and founding, growing and shrinking
 // a cluster.
-import type { Precautions } from "#domain/boxes/precautions.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { secretKinds } from "#domain/access/secret-owner.ts";
 import type { ClusterBoxView, ClusterView } from "#domain/boxes/cluster-view.ts";
 import { shutOutReasons } from "#domain/boxes/offline-status.ts";
+import type { Precautions } from "#domain/boxes/precautions.ts";
 import { precautionSteps } from "#domain/boxes/precautions.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { longText, queryBoolean, text, time } from "#http/schemas/shapes.ts";
 
 const boxView = z

@@ -1,9 +1,10 @@
 // API routes for the plan for a cut, and for who could print at each box during one.
-import type { BoxForecast } from "#state/cut-forecast.ts";
-import type { ShapeWith } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { amount, moneyOut, version } from "#http/schemas/shapes.ts";
+import type { BoxForecast } from "#state/cut-forecast.ts";
 
 const cutPlan = z.object({ each: moneyOut, version });
 

@@ -1,9 +1,10 @@
 // API routes that invite boxes from a list of names and places, with one join token for each.
-import type { InvitedBox } from "#domain/boxes/join-token.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { InvitedBox } from "#domain/boxes/join-token.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { text, time } from "#http/schemas/shapes.ts";
 
 const invitedBox = z.object({

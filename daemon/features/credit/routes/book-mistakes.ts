@@ -1,9 +1,10 @@
 // API routes that list wrongly written ledger rows and add correcting entries.
-import type { Vat } from "#domain/money/vat.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { mistakeKinds } from "#domain/money/book-mistakes.ts";
+import type { Vat } from "#domain/money/vat.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { count, moneyOut, time } from "#http/schemas/shapes.ts";
 
 const mistake = z

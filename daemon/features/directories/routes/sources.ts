@@ -1,14 +1,15 @@
 // API routes that set up, test, run and monitor user sources (LDAP directories, clouds and list files).
-import type { RunCounts } from "#domain/people/user-source.ts";
-import type { sourceFields } from "#state/fields/people.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { namePattern, type SourceName } from "#domain/ids.ts";
 import { directoryPresets } from "#domain/people/person-fields.ts";
+import type { RunCounts } from "#domain/people/user-source.ts";
 import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { done, queryBoolean, text, time, version } from "#http/schemas/shapes.ts";
+import type { sourceFields } from "#state/fields/people.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
@@ -55,7 +56,13 @@ const unreadSheets = z
   .exactOptional()
   .describe("A sentence that names the sheets of a workbook that are not read.");
 
-const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() } satisfies ShapeOf<RunCounts>);
+const counts = z.object({
+  read: z.int(),
+  added: z.int(),
+  changed: z.int(),
+  left: z.int(),
+  refused: z.int(),
+} satisfies ShapeOf<RunCounts>);
 
 const run = z
   .object({

@@ -1,13 +1,14 @@
 // Routes of the first-run wizard, which follows the creation of the administrator: its progress, and the
 // actions that only the wizard needs.
-import type { Readiness } from "#state/people/headcount.ts";
-import type { ShapeWith } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { declinableSteps, firstSteps } from "#domain/boxes/first-steps.ts";
 import { obstacles, payerKinds } from "#domain/limits/print-terms.ts";
 import { audiences } from "#domain/people/group-nesting.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { login, printerName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
+import type { Readiness } from "#state/people/headcount.ts";
 
 const step = z.enum([
   "place",

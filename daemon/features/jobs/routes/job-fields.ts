@@ -1,10 +1,11 @@
 // API routes for custom fields on jobs, such as an order number.
-import type { JobField } from "#domain/jobs/job-field.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { namePattern } from "#domain/ids.ts";
+import type { JobField } from "#domain/jobs/job-field.ts";
 import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "#domain/jobs/job-field.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { text } from "#http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);

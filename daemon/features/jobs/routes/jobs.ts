@@ -1,7 +1,7 @@
 // API routes with which operators list and manage live and ended jobs.
-import type { RestView } from "#domain/jobs/job-rest.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { RestView } from "#domain/jobs/job-rest.ts";
 import { senderSteps } from "#domain/jobs/sender-steps.ts";
 import { maxEffectLength } from "#domain/limits/rule-effect.ts";
 import { jobEnds } from "#domain/money/ledger.ts";
@@ -12,6 +12,7 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   byName,
   done,

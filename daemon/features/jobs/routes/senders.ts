@@ -1,8 +1,9 @@
 // API routes for the names that claims have taught, and the addresses that earlier releases marked as shared.
-import type { NoticedAddress } from "#domain/access/shared-address.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { NoticedAddress } from "#domain/access/shared-address.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done, time, typedLogin } from "#http/schemas/shapes.ts";
 
 const taughtNamesView = z
@@ -77,7 +78,14 @@ export const senderRoutes = defineRoutes("me", {
     who: "operator",
     permission: "settings.change",
     answer: z.object({
-      addresses: z.array(z.object({ address: z.string(), since: time, lastAt: time, shared: z.boolean() } satisfies ShapeOf<NoticedAddress>)),
+      addresses: z.array(
+        z.object({
+          address: z.string(),
+          since: time,
+          lastAt: time,
+          shared: z.boolean(),
+        } satisfies ShapeOf<NoticedAddress>),
+      ),
     }),
   },
   "PUT /api/v1/shared-addresses/{address}": {

@@ -1,8 +1,9 @@
 // The parts of an import's answer that say what became of the money in the list.
-import type { CreditSums } from "../credit/credit-sums.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { moneyOut, time } from "#http/schemas/shapes.ts";
+import type { CreditSums } from "../credit/credit-sums.ts";
 
 export const creditSums = z
   .object({

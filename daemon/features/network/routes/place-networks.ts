@@ -1,10 +1,10 @@
 // The route that lists the place's networks. They are changed with the establishment, but are not public.
-import type { NamedNetwork } from "#domain/access/place-networks.ts";
-import type { PlaceNetworks } from "#domain/access/place-networks.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { NamedNetwork, PlaceNetworks } from "#domain/access/place-networks.ts";
 import { maxNamedNetworks, maxNetworkRanges, networkAccesses } from "#domain/access/place-networks.ts";
 import { defineRoutes } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { version } from "#http/schemas/shapes.ts";
 
 const access = z.enum(networkAccesses).describe("Each includes those before it.");
@@ -36,7 +36,13 @@ export const placeNetworks = z.strictObject({
 
 const networksView = z.object({
   named: z.array(
-    z.object({ name: z.string(), ranges: z.array(z.string()), allows: access, shared: z.boolean(), logins } satisfies ShapeOf<NamedNetwork>),
+    z.object({
+      name: z.string(),
+      ranges: z.array(z.string()),
+      allows: access,
+      shared: z.boolean(),
+      logins,
+    } satisfies ShapeOf<NamedNetwork>),
   ),
   elsewhere: access,
   loginsElsewhere: logins,

@@ -1,8 +1,9 @@
 // API routes for web push subscriptions, which notify a user while no page is open.
-import type { PushAddress } from "#domain/reports/push-address.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { PushAddress } from "#domain/reports/push-address.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done } from "#http/schemas/shapes.ts";
 
 const endpoint = z.url().max(1_000);

@@ -1,12 +1,13 @@
 // API routes for the contracts with payment providers.
-import type { contractFields } from "#state/fields/money.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { type ContractName, namePattern } from "#domain/ids.ts";
 import { trialResults } from "#domain/money/contract-trial.ts";
 import { paymentModes } from "#domain/money/payment.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { amount, done, moneyOut, version } from "#http/schemas/shapes.ts";
+import type { contractFields } from "#state/fields/money.ts";
 
 export const contractName = z
   .string()

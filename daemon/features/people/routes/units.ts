@@ -1,12 +1,13 @@
 // API routes for sites, groups, departments and activities, which share one set of schemas.
-import type { unitFields } from "#state/fields/people.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { audiences, maxParents } from "#domain/people/group-nesting.ts";
 import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { done, groupName, sharedMark, text, typedLogin, version } from "#http/schemas/shapes.ts";
+import type { unitFields } from "#state/fields/people.ts";
 
 export const unitView = z
   .object({

@@ -1,6 +1,5 @@
 // Users and their credentials.
-import type { Standing } from "#state/release/print-obstacles.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { obstacles } from "#domain/limits/print-terms.ts";
 import { personFieldNames } from "#domain/people/person-fields.ts";
@@ -8,6 +7,7 @@ import { credentialKinds, roles as roleNames } from "#domain/people/user.ts";
 import { creditParts } from "#features/credit/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   amount,
   cardNumber,
@@ -26,6 +26,7 @@ import {
   version,
 } from "#http/schemas/shapes.ts";
 import { peopleColumns } from "#state/people/people-index.ts";
+import type { Standing } from "#state/release/print-obstacles.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const maxUnitsInScope = 50;

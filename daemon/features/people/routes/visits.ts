@@ -1,11 +1,12 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
-import type { VisitorPrice } from "#state/prices/visitor-prices.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { moneyOut, printerName, time } from "#http/schemas/shapes.ts";
+import type { VisitorPrice } from "#state/prices/visitor-prices.ts";
 
 const priceRange = z
   .object({ least: moneyOut, most: moneyOut })

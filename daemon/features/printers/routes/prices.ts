@@ -1,9 +1,8 @@
 // Routes of price profiles.
+
+import { z } from "zod";
 import type { CopierPrices } from "#domain/jobs/charges/price.ts";
 import type { LargeFormatPrices } from "#domain/jobs/charges/size-price.ts";
-import type { priceFields } from "#state/fields/money.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
-import { z } from "zod";
 import {
   largeFormatMeasures,
   listTariffKeys,
@@ -12,6 +11,7 @@ import {
   pricedSizes,
 } from "#domain/jobs/charges/size-price.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   amount,
   done,
@@ -22,6 +22,7 @@ import {
   sharedMark,
   version,
 } from "#http/schemas/shapes.ts";
+import type { priceProfileFields } from "#state/fields/money.ts";
 import { finishPrices, paperTypePrices } from "./print-options.ts";
 
 const forEachSize = <T>(factor: T) =>
@@ -44,7 +45,11 @@ export const buildTariffSchema = <T extends z.ZodType>(price: T) =>
     );
 const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
   z
-    .strictObject({ by: z.enum(largeFormatMeasures), mono: price, color: price } satisfies ShapeOf<LargeFormatPrices>)
+    .strictObject({
+      by: z.enum(largeFormatMeasures),
+      mono: price,
+      color: price,
+    } satisfies ShapeOf<LargeFormatPrices>)
     .describe(
       "Prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor.",
     );
@@ -90,7 +95,7 @@ export const priceView = z
       .object({ day, ...pricesOut })
       .exactOptional()
       .describe("Scheduled prices, which apply from the start of `day` in the box's time zone."),
-  } satisfies ShapeWithEdited<typeof priceFields, "within">)
+  } satisfies ShapeWithEdited<typeof priceProfileFields, "within">)
   .meta({ id: "Price" });
 export type PriceView = z.output<typeof priceView>;
 
@@ -155,7 +160,7 @@ export const priceRoutes = defineRoutes("prices", {
           "The day from which these prices apply. `never` applies them now and cancels any scheduled change.",
         ),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof priceFields, "next" | "within">),
+    } satisfies ShapeWithEdited<typeof priceProfileFields, "next" | "within">),
     answer: priceView,
   },
   "DELETE /api/v1/prices/{price}": {

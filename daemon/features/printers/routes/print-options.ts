@@ -1,12 +1,13 @@
 // API schemas for print options: those a printer supports, those a job or a queue's defaults select, and
 // their prices.
-import type { LoadedTray } from "#domain/jobs/options/print-options.ts";
-import type { OptionChoice } from "#domain/jobs/options/option-choices.ts";
-import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { finishKinds } from "#domain/jobs/options/finishings.ts";
+import type { OptionChoice } from "#domain/jobs/options/option-choices.ts";
+import type { LoadedTray } from "#domain/jobs/options/print-options.ts";
 import { isOptionName } from "#domain/jobs/options/print-options.ts";
+import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { optionName } from "#http/schemas/shapes.ts";
 
 const optionValue = z.string().refine(isOptionName);
@@ -18,7 +19,11 @@ export const optionValues = z
   );
 
 export const optionChoice = z
-  .object({ name: optionName, value: z.string(), values: z.array(z.string()) } satisfies ShapeOf<OptionChoice>)
+  .object({
+    name: optionName,
+    value: z.string(),
+    values: z.array(z.string()),
+  } satisfies ShapeOf<OptionChoice>)
   .describe(
     'A print option with its current value and all possible values. The first possible value means "not set".',
   );

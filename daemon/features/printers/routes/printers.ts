@@ -1,15 +1,15 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 
-import type { LifeCount } from "#domain/printers/printing.ts";
-import type { PaperLevel } from "#domain/printers/paper-level.ts";
-import type { Supply } from "#domain/printers/printer-supply.ts";
-import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
+import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
+import type { Supply } from "#domain/printers/printer-supply.ts";
+import type { LifeCount } from "#domain/printers/printing.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
+import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   count,
   done,
@@ -284,7 +284,11 @@ export const printerRoutes = defineRoutes("printers", {
       recentJams: z.int().describe("The number of jams in the last 30 days."),
       waiting: z.int(),
       counter: z
-        .object({ unit: z.enum(["impressions", "sheets"]), count: z.int(), color: z.int().exactOptional() } satisfies ShapeOf<LifeCount>)
+        .object({
+          unit: z.enum(["impressions", "sheets"]),
+          count: z.int(),
+          color: z.int().exactOptional(),
+        } satisfies ShapeOf<LifeCount>)
         .exactOptional()
         .describe("The printer's own lifetime counter, as this box last read it."),
     }),

@@ -1,10 +1,10 @@
 // Routes of queues: the addresses that users print to.
-import type { queueFields } from "#state/fields/printers.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { isOneSite } from "#domain/access/address-range.ts";
 import { maxQueuePrinters } from "#domain/printers/printing.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   done,
   maxSettingsBodyBytes,
@@ -14,6 +14,7 @@ import {
   sharedMark,
   version,
 } from "#http/schemas/shapes.ts";
+import type { queueFields } from "#state/fields/printers.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { queueDefaults } from "./print-options.ts";
 import { title, titleIn } from "./printers.ts";

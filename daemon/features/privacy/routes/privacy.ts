@@ -1,8 +1,9 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
-import type { Retention } from "#domain/people/personal-data-retention.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { Retention } from "#domain/people/personal-data-retention.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { time, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });

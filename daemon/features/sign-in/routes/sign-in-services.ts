@@ -1,14 +1,15 @@
 // Routes that configure external sign-in services: CAS, OpenID Connect and SAML.
-import type { MetadataRead } from "#domain/access/identity-provider.ts";
-import type { ServiceProviderUrls } from "../providers/protocol.ts";
-import type { providerFields } from "#state/fields/people.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { MetadataRead } from "#domain/access/identity-provider.ts";
 import { matchedFields, metadataProblems, providerKinds } from "#domain/access/identity-provider.ts";
 import { namePattern, type ProviderName } from "#domain/ids.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { done, longText, time, version } from "#http/schemas/shapes.ts";
+import type { providerFields } from "#state/fields/people.ts";
 import { adviceCodes } from "../providers/advice-codes.ts";
+import type { ServiceProviderUrls } from "../providers/protocol.ts";
 
 /** The API calls the first two `fenced` and `forOperators`. The last comes from the metadata. */
 type Unlisted = "fence" | "operators" | "signOutAnswer";

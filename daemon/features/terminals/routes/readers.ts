@@ -1,9 +1,9 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
-import type { CardForm } from "#domain/printers/reader-profile.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { z } from "zod";
 
+import { z } from "zod";
+import type { CardForm } from "#domain/printers/reader-profile.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { cardNumber, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";

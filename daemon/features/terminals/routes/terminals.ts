@@ -1,8 +1,8 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
-import type { terminalFields } from "#state/fields/printers.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   cardNumber,
   done,
@@ -12,6 +12,7 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
+import type { terminalFields } from "#state/fields/printers.ts";
 import { paymentDeviceView } from "./payment-options.ts";
 
 const maxTerminalPrinters = 16;

@@ -1,9 +1,9 @@
 // Routes for the phone of a visitor who photocopies: the prices, opening the copier, and the receipt.
 
-import type { Vat } from "#domain/money/vat.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { z } from "zod";
+import type { Vat } from "#domain/money/vat.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done, moneyOut, time } from "#http/schemas/shapes.ts";
 import { visitReceipt } from "#http/schemas/walk-up-screens.ts";
 

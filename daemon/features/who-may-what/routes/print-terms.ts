@@ -1,8 +1,9 @@
 // The schemas of what sample jobs say of a person or a group. `daemon/domain/limits/print-terms.ts` explains the fields.
-import type { PrintTerms } from "#domain/limits/print-terms.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
+import type { PrintTerms } from "#domain/limits/print-terms.ts";
 import { payerKinds } from "#domain/limits/print-terms.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { quotaView } from "./quotas.ts";
 
 const title = z.string().exactOptional();

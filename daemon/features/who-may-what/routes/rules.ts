@@ -1,14 +1,15 @@
 // Print rules, and their simulation on past jobs.
-import type { RuleTrial } from "#domain/limits/rule-trial.ts";
-import type { ShapeWith } from "#http/schemas/shape-of.ts";
+
 import { z } from "zod";
 import { jobSources } from "#domain/jobs/job.ts";
 import { maxWatermarkMessageLength } from "#domain/jobs/watermark.ts";
 import { ineffectiveReasons } from "#domain/limits/ineffective-rule.ts";
 import { maxNamesInCondition, maxRules } from "#domain/limits/print-rule.ts";
+import type { RuleTrial } from "#domain/limits/rule-trial.ts";
 import { unrecordedFacts } from "#domain/limits/rule-trial.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   amount,
   byName,

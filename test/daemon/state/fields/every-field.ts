@@ -347,6 +347,12 @@ const establishmentSteps: readonly Step[] = [
       calendar: { change: calendar, counted: [] },
     },
   ],
+  [
+    "set-print-room",
+    {
+      room: { open: true, papers: [{ name: "Card", price: 500 }], bindings: [{ name: "Spiral", price: 0 }] },
+    },
+  ],
   ["set-cut-plan", { each: 10_000 }],
   ["set-retention", { retention: { titles: 9, history: 99, log: 98, money: 999, backups: 97 } }],
   ["set-job-fields", { fields: [{ name: "room", title: "Room", required: true, choices: ["A", "B"] }] }],
@@ -360,4 +366,49 @@ const establishmentSteps: readonly Step[] = [
   ["set-approval-rule", { rule: { amount: 1_000_000, people: 50 } }],
 ];
 
-export const steps = [...printerSteps, ...moneySteps, ...limitSteps, ...peopleSteps, ...establishmentSteps];
+const leasePrices = { rent: 900_000, blackPerThousand: 50_000, colorPerThousand: 400_000 };
+const leaseTerms = {
+  lessor: "Copyrent",
+  reference: "C-17",
+  machine: "M1",
+  starts: "2026-01-01",
+  ends: "2030-12-31",
+  endSettled: true,
+  ...leasePrices,
+  blackIncluded: 1_000,
+  colorIncluded: 100,
+  blackMinimum: 500,
+  colorMinimum: 50,
+  readingDays: 5,
+  trueUpMonths: 12,
+  ream: 50_000,
+  vat: 200,
+  pool: [{ device: "annex", from: "2026-02-01", to: "2027-01-31", black: 10, color: 5 }],
+};
+const counter = { clicks: 100, charged: 90, oldIndex: 0, newIndex: 100 };
+const period = { from: "2026-01-01", to: "2026-03-31" };
+const invoice = {
+  ...period,
+  number: "F1",
+  black: counter,
+  color: counter,
+  ...leasePrices,
+  rentFrom: period.from,
+  rentTo: period.to,
+};
+
+const leaseSteps: readonly Step[] = [
+  ["set-lease", { device: hall, terms: leaseTerms }],
+  ["set-lease", { device: hall, terms: { rent: 950_000 }, pricesFrom: "2027-01-01" }],
+  ["set-lease-invoice", { device: hall, invoice }],
+  ["set-lease-invoice", { device: hall, invoice: { ...period, kind: "credit", refund: 10_000 } }],
+];
+
+export const steps = [
+  ...printerSteps,
+  ...moneySteps,
+  ...limitSteps,
+  ...peopleSteps,
+  ...establishmentSteps,
+  ...leaseSteps,
+];

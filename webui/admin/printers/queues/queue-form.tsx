@@ -10,7 +10,7 @@ import { RemoveButton } from "#admin/parts/remove.tsx";
 import type { QueueDriverView } from "#features/printers/routes/drivers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
-import { type Body, type EveryField, callApi } from "#shared/api.ts";
+import { type Body, callApi, type EveryField } from "#shared/api.ts";
 import { SwitchField } from "#shared/forms/choices.tsx";
 import { CopyField } from "#shared/forms/copy-field.tsx";
 import { useFields } from "#shared/forms/fields.ts";
@@ -69,7 +69,10 @@ export const putQueue = (
         driver: queue.driver,
         raw: queue.raw,
         version: queue.version,
-      } satisfies EveryField<Body<"PUT /api/v1/queues/{queue}">, "mode" | "printers" | "least" | "makeDefault">),
+      } satisfies EveryField<
+        Body<"PUT /api/v1/queues/{queue}">,
+        "mode" | "printers" | "least" | "makeDefault"
+      >),
     },
   });
 
