@@ -191,9 +191,15 @@ test("the audit page filters changes, and the command line lists the same ones",
   timeout: browserTestMs,
 }, async (t) => {
   const { box } = await hall();
+  const params = { printer: "hall" };
+  const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params });
+  const hours = [{ from: "08:00", to: "18:30", days: [1, 2] }];
+  const snmp = { user: "reader", password: "a long secret" };
+  await box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri, hours, snmp } });
   const { page, picture, assertAccessible } = await openConsole(t, box, {}, "/admin/audit/changes");
   const sentence = "La ligne de commande a enregistré l'imprimante hall.";
   await page.getByText("Odile Marchand a ouvert une session d'administrateur.").waitFor();
+  await page.getByText("Horaires : aucun → lun. mar. 8 h – 18 h 30").waitFor();
   await assertAccessible();
   await picture("audit-changes");
   await page.getByLabel("Sujet").selectOption("printers");

@@ -16,3 +16,21 @@ test("a printer's opening hours, approval for confidential jobs and PIN requirem
   const { printer } = (await put({ hours: [], cleared: false, pinNeeded: false })).json;
   assert.deepEqual([printer.hours, printer.cleared, printer.pinNeeded], [undefined, undefined, undefined]);
 });
+
+test("undoing the removal of a printer restores every setting, also that it was out of service", async () => {
+  await using it = await startFurnishedApi();
+  const annex = "/api/v1/printers/annex";
+  const uri = "folder:/srv/annex";
+  const hours = [{ from: "07:00", to: "19:00" }];
+  const settings = {
+    title: "Annex",
+    comment: "by the stairs",
+    groups: ["upstairs"],
+    hours,
+    outOfService: true,
+  };
+  await requestApi(it.socket, "PUT", annex, { body: { uri, ...settings } });
+  const { kept } = (await requestApi(it.socket, "DELETE", annex)).json;
+  const { printer } = (await requestApi(it.socket, "PUT", annex, { body: { uri, kept } })).json;
+  assert.partialDeepStrictEqual(printer, settings);
+});
