@@ -165,7 +165,7 @@ export const auditedRecords = [
 ];
 
 type KnownRecord = (typeof auditedRecords)[number];
-export type KnownField = KnownRecord["fields"][number];
+type KnownField = KnownRecord["fields"][number];
 
 const recordsByAct = new Map<string, KnownRecord[]>();
 for (const record of auditedRecords)

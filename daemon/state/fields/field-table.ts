@@ -3,7 +3,7 @@
 import type { AuditValue } from "#domain/reports/audit-changes.ts";
 
 /** How the audit shows a value, or each entry of a list. */
-export type ValueKind =
+type ValueKind =
   /** A name by which other records refer to something. It is shown as it is, and never expires. */
   | "name"
   /** Typed text that may mention a person. It is erased with that person, and expires with the log's names. */

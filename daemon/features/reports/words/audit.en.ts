@@ -116,7 +116,7 @@ export const audit = {
   "audit.value.payment": "at each payment",
   "audit.value.voter": "main box",
   "audit.value.observer": "box",
-  "audit.value.pupils": "pupils",
+  "audit.value.pupils": "the public",
   "audit.value.staff": "staff",
   "audit.value.others": "others",
   "audit.value.auto": "automatic",

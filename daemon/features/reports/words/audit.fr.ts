@@ -118,7 +118,7 @@ export const audit: Translation<typeof english> = {
   "audit.value.payment": "à chaque paiement",
   "audit.value.voter": "boîtier principal",
   "audit.value.observer": "boîtier",
-  "audit.value.pupils": "élèves",
+  "audit.value.pupils": "le public",
   "audit.value.staff": "personnel",
   "audit.value.others": "autres",
   "audit.value.auto": "automatique",
