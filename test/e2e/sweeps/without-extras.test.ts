@@ -21,7 +21,7 @@ const projects = {
 };
 
 async function copyProduct(copy: string): Promise<void> {
-  const filter = (path: string): boolean => !["node_modules", "dist", "pictures"].includes(basename(path));
+  const filter = (path: string): boolean => !["node_modules", "dist"].includes(basename(path));
   for (const name of [...projects["."], "webui", "package.json", "tsconfig.json"])
     await cp(join(root, name), join(copy, name), { recursive: true, filter });
   for (const name of ["node_modules", "webui/node_modules"])
