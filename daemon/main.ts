@@ -21,10 +21,12 @@ const usage =
 /** Longer than any normal shutdown, since every shutdown step has its own timeout. */
 const stopTimeoutMs = 60_000;
 
+const cacheFolder = join(import.meta.dirname, "../node_modules/.cache");
+
 // Cache compiled code, so that Node need not strip the TypeScript types at every start. That saves 35 MB and
 // 115 ms. Node executes what is in the cache, so it is kept in Quoin's own folder. This file itself is cached
 // only if NODE_COMPILE_CACHE is set, as setup.mjs does.
-enableCompileCache(join(import.meta.dirname, "../node_modules/.cache/node"));
+enableCompileCache(join(cacheFolder, "node"));
 // A closed pipe (as with `| head`) is not a failure.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 3));
 // An uncaught exception exits with code 3 (fault) rather than Node's default 1, which here means "refused".
@@ -152,6 +154,9 @@ async function runCommandLine(args: readonly string[]): Promise<number> {
     process.stdout.write(`${about.version}\n`);
     return 0;
   }
+  // A package has its texts bundled already.
+  if (/\.ts$/.test(process.argv[1] ?? ""))
+    await (await import("./cli/cached-texts.ts")).loadTextsThroughCache(join(cacheFolder, "texts.json"));
   const { runCli } = await import("./cli/index.ts");
   return runCli(args, {
     stdin: process.stdin,

@@ -2,7 +2,7 @@
 // (`Contract`). A route is named by its method and path.
 import { createReadStream, createWriteStream } from "node:fs";
 import { stat } from "node:fs/promises";
-import { type ClientRequest, type IncomingMessage, request } from "node:http";
+import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
@@ -14,6 +14,9 @@ import { Fault } from "#runtime/faults.ts";
 import type { Language } from "#words/index.ts";
 import { connectSecurely } from "./secure-connection.ts";
 import { usageError } from "./usage-error.ts";
+
+// An import would evaluate all of node:http's exports, and one of them loads a second HTTP client.
+const { request } = process.getBuiltinModule("node:http");
 
 export type Target =
   | { readonly socketPath: string }

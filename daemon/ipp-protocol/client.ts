@@ -2,7 +2,7 @@
 // The response is untrusted input: anything wrong with it throws the Fault `printer-failed`. Each call opens
 // its own connection, because when a kept-alive connection dies it is unclear whether the request was carried
 // out.
-import { request as httpRequest, type IncomingMessage } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "#runtime/clock.ts";
@@ -10,6 +10,9 @@ import { createUnreachableFault, type Fault, isFault, printerFault } from "#runt
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
 import type { Message } from "./message.ts";
+
+// An import would evaluate all of node:http's exports, and one of them loads a second HTTP client.
+const { request: httpRequest } = process.getBuiltinModule("node:http");
 
 export interface IppCallOptions {
   readonly clock: Clock;
