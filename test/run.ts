@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { systemClock } from "#runtime/clock.ts";
 import { shareBrowser, withoutPictures } from "./e2e/support/browser/shared-browser.ts";
 import { prepareBundledBoxes } from "./e2e/support/bundled-boxes.ts";
-import { runChecks } from "./runner/check.ts";
+import { quickChecks, runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
 import { closingLines, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
@@ -19,10 +19,10 @@ import { checkDebianPackages, installEnv } from "./setup/debian.ts";
 import { etcdBinary, installEtcd } from "./setup/etcd.ts";
 
 /**
- * Number of simulator runs, each with its own random seed: `whole` in `npm test`, and `alone` in `npm run
- * seeds`. The latter is large enough that a simulated crash hits every kind of step.
+ * Number of simulator runs, each with its own random seed: `quick` in `npm test`, `whole` in the longer runs,
+ * and `alone` in `npm run seeds`. The last is large enough that a simulated crash hits every kind of step.
  */
-const seeds = { whole: 200, alone: 2000 };
+const seeds = { quick: 50, whole: 200, alone: 2000 };
 /** Maximum number of files per process, because each file leaks some memory. */
 const unitFilesPerProcess = 80;
 const e2eFilesPerProcess = 40;
@@ -91,23 +91,25 @@ async function runAll(): Promise<Step[]> {
 
 /** What the quick run skips is left for the rest, which counts it. */
 async function runQuick(): Promise<Step[]> {
-  const done = await runAll();
+  // The type check uses one core, so the tests begin beside it.
+  const checked = checkStep();
+  const tested = await runBothSuites(seedsStep([], { endAt }));
+  const done = [await checked, ...tested];
   saveQuickRun(
     root,
     done.flatMap(({ results }) => results ?? []),
   );
-  console.log("left for npm run test:all: slow tests, and those that need system programs, etcd or root");
+  console.log(
+    "left for npm run test:all: the other checks, slow tests, and those that need system programs, etcd or root",
+  );
   return done.map((step) => ({ ...step, skipped: 0 }));
 }
 
 async function runRest(): Promise<Step[]> {
-  return (await runBothSuites()).map(({ name, results = [], secondTries }) =>
-    toStep(
-      name,
-      results.map((result) => withoutCounted(result, quickRun)),
-      secondTries,
-    ),
-  );
+  return (await runAll()).map((step) => {
+    const results = step.results?.map((result) => withoutCounted(result, quickRun));
+    return results ? toStep(step.name, results, step.secondTries) : step;
+  });
 }
 
 /**
@@ -136,7 +138,9 @@ function checkPeers(): void {
 }
 
 async function checkStep(): Promise<Step> {
-  const checked = await runChecks(root);
+  const isWanted = (name: string): boolean =>
+    isQuick ? quickChecks.has(name) : quickRun.length === 0 || !quickChecks.has(name);
+  const checked = await runChecks(root, isWanted);
   for (const { name, problems, warnings, ms } of checked) {
     console.log(`${problems === "" ? "✔" : "✖"} ${name} (${(ms / 1000).toFixed(1)} s)`);
     if (problems !== "") console.log(problems);
@@ -211,7 +215,7 @@ async function repeatLateTests(step: Step): Promise<Step> {
 async function seedsStep(_filters: readonly string[], { endAt }: TestOptions = {}): Promise<Step> {
   const isWhole = endAt !== undefined;
   const timeoutMs = isWhole ? endAt - systemClock.monotonic() : totalTimeoutMs;
-  const lives = String(isWhole ? seeds.whole : seeds.alone);
+  const lives = String(isWhole ? seeds[isQuick ? "quick" : "whole"] : seeds.alone);
   const simulator = [process.execPath, "test/sim/run.ts", "--seeds", lives];
   const { code, output } = await runProgram("nice", simulator, { cwd: root, timeoutMs, show });
   const lines = output.trim().split("\n");

@@ -1,5 +1,5 @@
 // `npm run check`: checks types, lint, format, unused code, import rules, tidy rules and page sizes,
-// concurrently and within seconds.
+// concurrently.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { cruiseTree } from "#test/architecture/imports.ts";
@@ -22,7 +22,13 @@ export interface CheckResult {
  */
 const programs: Readonly<Record<string, string>> = { tsc: "node_modules/typescript-7/bin/tsc" };
 
-export async function runChecks(root: string): Promise<readonly CheckResult[]> {
+/** The checks of `npm test`. The others guard order and form, and are left to `npm run test:rest`. */
+export const quickChecks: ReadonlySet<string> = new Set(["types", "lint", "budgets"]);
+
+export async function runChecks(
+  root: string,
+  isWanted = (_name: string) => true,
+): Promise<readonly CheckResult[]> {
   const tool = async (program: string, ...args: string[]): Promise<string> => {
     const { code, output } = await runProgram(
       join(root, programs[program] ?? `node_modules/.bin/${program}`),
@@ -31,19 +37,20 @@ export async function runChecks(root: string): Promise<readonly CheckResult[]> {
     );
     return code === 0 ? "" : output.trim() || `${program} ended with code ${code}`;
   };
-  return Promise.all([
-    runTimed("types", () => checkTypes(root, tool)),
-    runTimed("lint", () =>
-      tool("biome", "lint", "--error-on-warnings", "--colors=off", "--max-diagnostics=50"),
-    ),
-    runTimed("format", () =>
-      tool("biome", "check", "--linter-enabled=false", "--colors=off", "--reporter=summary"),
-    ),
-    runTimed("unused", () => tool("knip", "--no-progress")),
-    runTimed("imports", () => checkImports(root)),
-    runTimed("tidy", () => checkTidyRules(root)),
-    runTimed("budgets", async () => reportOverBudget(await weightsOf(root))),
-  ]);
+  const checks = {
+    types: () => checkTypes(root, tool),
+    lint: () => tool("biome", "lint", "--error-on-warnings", "--colors=off", "--max-diagnostics=50"),
+    format: () => tool("biome", "check", "--linter-enabled=false", "--colors=off", "--reporter=summary"),
+    unused: () => tool("knip", "--no-progress"),
+    imports: () => checkImports(root),
+    tidy: () => checkTidyRules(root),
+    budgets: async () => reportOverBudget(await weightsOf(root)),
+  };
+  return Promise.all(
+    Object.entries(checks)
+      .filter(([name]) => isWanted(name))
+      .map(([name, find]) => runTimed(name, find)),
+  );
 }
 
 async function runTimed(
@@ -66,7 +73,7 @@ async function checkTypes(
       "tsc",
       "-p",
       project,
-      // The other checks fill the cores, and each further thread would work out the same types again.
+      // Other checks or tests fill the cores, and each further thread would work out the same types again.
       "--singleThreaded",
       "--incremental",
       "--tsBuildInfoFile",

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
 import { contract } from "#contract.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import {
   bindScreen,
   type Endpoint,
@@ -67,9 +68,11 @@ test("every route admits exactly the callers in the permission matrix", async ()
   // a directory import, and that import sends "end-run" by itself some time later.
   const proposed = (): number => it.box.proposals.filter(({ name }) => name !== "end-run").length;
   const opened = new Map<string, Endpoint>();
+  // The quick run tries nobody, a user, an operator, a cashier and an auditor.
+  const callers = Object.entries(doors).filter(([role]) => "apocu".includes(role) || !leaveForRest());
   for (const [route, allowed] of Object.entries(matrix)) {
     const [method = "", path = ""] = route.split(" ");
-    for (const [role, open] of Object.entries(doors)) {
+    for (const [role, open] of callers) {
       const endpoint = opened.get(role) ?? (await open());
       // This route signs the caller out, so the session cannot be reused.
       if (route === "DELETE /api/v1/session") opened.delete(role);

@@ -10,12 +10,15 @@ import { refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
 import { fixture, fixtureNames } from "#test/fixtures/make.ts";
 import { type Entries, letterEntries, noise, openLetterEntries } from "#test/fixtures/office-bytes.ts";
 import { zipFile } from "#test/fixtures/zip-bytes.ts";
+import { leaveForRest } from "#test/runner/quick.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
 /** Documents whose content does not match their name, or is empty. */
 const disguised = ["not-a.pdf", "empty.txt"];
 
-test("every sample document's format is detected from its first bytes", async () => {
+test("every sample document's format is detected from its first bytes", {
+  skip: leaveForRest(),
+}, async () => {
   const names = fixtureNames().filter(
     (name) => !disguised.includes(name) && !/48mb|bomb\.pdf|100000/.test(name),
   );
