@@ -36,6 +36,8 @@ const { values: options } = parseArgs({
     lan: { type: "boolean", default: false },
     /** The script that builds a checkout's pages, on another core while the history is written. */
     "page-builder": { type: "string" },
+    /** A script to run in place of `quoin`, for the box itself. */
+    "box-program": { type: "string" },
   },
 });
 const printLine = (line: string): void =>
@@ -47,7 +49,7 @@ if (options.library && (options.once || options.json)) {
 const data = await mkdtemp(join(tmpdir(), "quoin-demo-"));
 // A box refuses to keep backups in its own data directory, so the school's box gets a folder beside them.
 const boxData = options.once ? data : join(data, "box");
-const box = new DemoBox(boxData, process.execPath, printLine);
+const box = new DemoBox(boxData, process.execPath, printLine, options["box-program"]);
 if (options["page-builder"]) box.buildPages(options["page-builder"]);
 const servers = new AsyncDisposableStack();
 const directory = new DemoDirectory();
@@ -122,7 +124,7 @@ async function runSchoolDemo(password: string, onNetwork: boolean): Promise<Demo
   await box.start(
     `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example }
 scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
-listen: { ldaps: "127.0.0.1:0" }
+listen: { ldaps: "127.0.0.1:${await findFreePort()}" }
 `,
     onNetwork ? "0.0.0.0" : "127.0.0.1",
   );

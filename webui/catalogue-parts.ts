@@ -9,7 +9,7 @@ import { languageFileTags } from "../daemon/words/language-files.ts";
 import { allLanguages, type Language, languages } from "../daemon/words/languages.ts";
 import { languageNames } from "./shared/languages/language-names.ts";
 
-const allKeys = Object.keys(en);
+export const allKeys = Object.keys(en);
 
 /**
  * Creates the Vite plugin that splits the translations of one app. The module `words:first/fr` has the French
@@ -30,10 +30,13 @@ export function catalogueParts(app: string): Plugin {
       const [, part, language] = /^words:(first|rest)\/(\w+)$/.exec(id) ?? [];
       if (language === undefined) return null;
       keys ??= splitCatalogueKeys(app);
-      return `export const words = ${JSON.stringify(pickTexts(language, part === "first" ? keys.first : keys.rest))};`;
+      return writeWords(language, part === "first" ? keys.first : keys.rest);
     },
   };
 }
+
+export const writeWords = (language: Language, keys: readonly string[]): string =>
+  `export const words = ${JSON.stringify(pickTexts(language, keys))};`;
 
 const writeLoaders = (language: Language): string =>
   `${language}: { first: () => import("words:first/${language}"), rest: () => import("words:rest/${language}") }`;

@@ -11,10 +11,14 @@ export const routeFactsPlugin = (app: string): Plugin => ({
   name: "quoin-route-facts",
   load: {
     filter: { id: /\/shared\/route-table\.ts$/ },
-    handler: () =>
-      `export const routeTable = ${JSON.stringify(buildRouteTable(readAppSources(app).join("\n")))};`,
+    handler: () => writeRouteTable(readAppSources(app).join("\n")),
   },
 });
+
+const writeRouteTable = (source: string): string =>
+  `export const routeTable = ${JSON.stringify(buildRouteTable(source))};`;
+
+export const writeWholeRouteTable = (): string => writeRouteTable(JSON.stringify(Object.keys(contract)));
 
 const limitLookup = /\b(minLength|maxLength|maximum|maxItems)Of\(\s*"([^"]+)",\s*"([^"]+)"/g;
 

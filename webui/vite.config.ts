@@ -9,7 +9,7 @@ import { routeFactsPlugin } from "./route-facts.ts";
 import { weightsPlugin } from "./weights.ts";
 
 const webRoot = import.meta.dirname;
-const base = "/pages/";
+export const base = "/pages/";
 
 /** One HTML entry per app, plus the template of the manual's pages. */
 export const pages = [
@@ -27,25 +27,13 @@ const firstViewChunk = { name: "first", tags: ["$initial" as const], priority: 1
  */
 const commonChunk = { name: "common", minShareCount: 2 };
 
-/**
- * Returns the build config of one web app, such as the portal. The apps are built separately, because a joint
- * build creates a chunk for each combination of modules that import shared code. That would be about ninety
- * chunks per app.
- */
-export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
+/** What the build and the development server share. */
+export const commonConfig: InlineConfig = {
   configFile: false,
   logLevel: "warn",
   root: webRoot,
   base,
   publicDir: join(webRoot, "shared/public"),
-  plugins: [
-    catalogueParts(dirname(page)),
-    routeFactsPlugin(dirname(page)),
-    react(),
-    loadHintsPlugin(base),
-    weightsPlugin(),
-    bundledPackagesPlugin(page),
-  ],
   resolve: {
     alias: [
       { find: /^#(words|features)\//, replacement: join(webRoot, "../daemon/$1/") },
@@ -54,6 +42,23 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
       { find: /^\.\.?\/catalogues\.ts$/, replacement: join(webRoot, "shared/languages/catalogues.ts") },
     ],
   },
+};
+
+/**
+ * Returns the build config of one web app, such as the portal. The apps are built separately, because a joint
+ * build creates a chunk for each combination of modules that import shared code. That would be about ninety
+ * chunks per app.
+ */
+export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
+  ...commonConfig,
+  plugins: [
+    catalogueParts(dirname(page)),
+    routeFactsPlugin(dirname(page)),
+    react(),
+    loadHintsPlugin(base),
+    weightsPlugin(),
+    bundledPackagesPlugin(page),
+  ],
   build: {
     outDir: join(webRoot, "dist"),
     emptyOutDir: page === pages[0],

@@ -1,6 +1,7 @@
 // Runs the demo's box as a child process and drives it through its public interfaces: IPP, the `quoin`
 // command and the API.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { flushCompileCache } from "node:module";
@@ -37,14 +38,16 @@ export class DemoBox {
   readonly data: string;
   readonly log: string;
   readonly #node: string;
+  readonly #program: string;
   readonly #printLine: PrintLine;
   #process: ChildProcess | undefined;
   #ready: BoxAddresses | undefined;
   #pagesBuilt: Promise<number | null> | undefined;
 
   /** `node` is the path of the Node.js executable that runs the box. */
-  constructor(data: string, node: string, printLine: PrintLine) {
+  constructor(data: string, node: string, printLine: PrintLine, program = main) {
     this.#node = node;
+    this.#program = program;
     this.data = data;
     this.log = join(data, "box.log");
     this.#printLine = printLine;
@@ -64,7 +67,7 @@ export class DemoBox {
     const config = join(this.data, "quoin.yaml");
     await writeFile(config, settings);
     const args = [
-      main,
+      this.#program,
       "run",
       "--data",
       this.data,
@@ -77,11 +80,11 @@ export class DemoBox {
     ];
     this.#process = spawn(this.#node, args, { stdio: ["ignore", "pipe", "pipe"] });
     this.#process.stderr?.pipe(createWriteStream(this.log, { flags: "a" }));
-    for await (const line of createInterface({ input: this.#process.stdout as NodeJS.ReadableStream })) {
-      this.#ready = JSON.parse(line) as BoxAddresses;
-      return;
-    }
-    throw new Error(`the box did not start; see ${this.log}`);
+    const lines = createInterface({ input: this.#process.stdout as NodeJS.ReadableStream });
+    const [first = ""] = (await Promise.race([once(lines, "line"), once(lines, "close")])) as [string?];
+    if (!first.startsWith("{")) throw new Error(`the box did not start; see ${this.log}`);
+    this.#ready = JSON.parse(first) as BoxAddresses;
+    lines.on("line", this.#printLine);
   }
 
   get ready(): BoxAddresses {

@@ -18,7 +18,7 @@ const distFolder = join(import.meta.dirname, "../../webui/dist");
 export const pagesAreBuilt = (): boolean => existsSync(join(distFolder, "portal/index.html"));
 
 /** The web app that each path serves. The app routes any deeper path itself. */
-const appByPath = {
+export const appByPath = {
   "/": "portal",
   "/my": "portal",
   "/me": "portal",
