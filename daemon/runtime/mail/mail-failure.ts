@@ -49,6 +49,8 @@ export interface MailFailure {
   readonly blames?: "sender" | "mail" | "policy" | "unknown";
   /** True if the server may refuse every mail, although it said so in reply to a recipient or the data. */
   readonly pausesQueue?: boolean;
+  /** True if the mail that pauses the queue was refused before. */
+  readonly isRepeated?: boolean;
   /** How often the server accepted other mail between two refusals of this one. Absent unless it just has. */
   readonly timesOvertaken?: number;
 }

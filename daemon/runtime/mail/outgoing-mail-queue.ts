@@ -127,7 +127,7 @@ export class Mailer {
     { id, tries }: Pick<PendingMail, "id" | "tries">,
   ): Promise<MailFailure | undefined> {
     const failure = await this.#servers.deliver(mail, id, hasteOf({ priority: "awaited", tries }));
-    if (failure) return failure;
+    if (failure) return this.#afterRefusal(failure);
     await this.#afterAcceptance(isRefusedInDoubt);
     void this.sendDue();
     return undefined;
@@ -140,7 +140,7 @@ export class Mailer {
   async attempt(mail: Mail, only?: ServerNumber): Promise<MailFailure | undefined> {
     const { clock, random } = this.#parts;
     const failure = await this.#servers.deliverTrial(mail, uuidv7(clock.now(), random), only);
-    if (failure) return failure;
+    if (failure) return this.#afterRefusal(failure);
     await this.#afterAcceptance(() => true);
     void this.sendDue();
     return undefined;
@@ -278,11 +278,7 @@ export class Mailer {
       return this.#afterAcceptance(isRefusedInDoubt);
     }
     if (failure.isFinal) this.#givenUpInRow.push(id);
-    // The server may have refused those addresses for the same reason as it now refuses all.
-    for (const other of failure.pausesQueue ? this.#givenUpInRow.splice(0) : [])
-      await this.#change(other, ({ failedAt: _, ...given }) =>
-        applyFailure(given, { ...failure, told: given.failure?.told ?? "" }, clock.now()),
-      );
+    await this.#afterRefusal(failure);
     const isSuspect = isExcused(failure) && !failure.pausesQueue && excusedTries > 1 && followsDelivery;
     await this.#change(id, (current) => ({
       ...applyFailure(current, failure, clock.now()),
@@ -290,6 +286,15 @@ export class Mailer {
     }));
     const isOver = this.#mails.get(id)?.failedAt !== undefined;
     log.warn("a mail was not delivered", { mail: id, problem: failure.problem, isOver });
+  }
+
+  /** If a server now refuses all mail, it may have refused the last addresses for the same reason. */
+  async #afterRefusal(failure: MailFailure): Promise<MailFailure> {
+    for (const id of failure.pausesQueue ? this.#givenUpInRow.splice(0) : [])
+      await this.#change(id, ({ failedAt: _, ...given }) =>
+        applyFailure(given, { ...failure, told: given.failure?.told ?? "" }, this.#parts.clock.now()),
+      );
+    return failure;
   }
 
   /** A server has accepted a mail, so the chosen ones need not wait for their next attempt. */
@@ -343,6 +348,8 @@ export class Mailer {
           log.error("a mail cannot be read", { file: name, error });
         }
       }
+      const doubt = this.#listWaiting().find(({ failure }) => failure?.pausesQueue)?.failure;
+      if (doubt) this.#servers.restoreDoubt(doubt);
       const count = await readFile(join(directory, turnedAwayFile), "utf8").catch(() => undefined);
       if (count) this.#turnedAway = JSON.parse(count) as { count: number; lastAt: number };
     } catch (error) {

@@ -20,12 +20,8 @@ export class RefusalHistory {
   /** Until when each reply is known to concern one mail, in monotonic time. */
   readonly #provenReplies = new Map<string, number>();
   #acceptances = 0;
-  #doubt: MailFailure | undefined;
-
   /** The last refusal that may concern every mail. Only an accepted mail removes the doubt. */
-  get doubt(): MailFailure | undefined {
-    return this.#doubt;
-  }
+  doubt: MailFailure | undefined;
 
   recordAcceptance(id: string): void {
     // If this mail was refused before, the refusals around that one prove nothing about their mails either.
@@ -35,7 +31,7 @@ export class RefusalHistory {
       if (acceptances === before?.acceptances) this.#mails.delete(other);
     this.#acceptances++;
     this.#refusedInRow.clear();
-    this.#doubt = undefined;
+    this.doubt = undefined;
   }
 
   /** Records a failure, and returns it with what the server's earlier answers add to it. */
@@ -52,19 +48,25 @@ export class RefusalHistory {
     if (timesOvertaken > 0 || now < (this.#provenReplies.get(reply) ?? 0))
       return { ...failure, ...(isOvertaken && { timesOvertaken }) };
     this.#refusedInRow.add(to.toLowerCase());
-    return this.#judgeUnproven(failure);
+    return this.#judgeUnproven(failure, before !== undefined);
   }
 
-  #judgeUnproven(failure: MailFailure): MailFailure {
+  #judgeUnproven(failure: MailFailure, isRepeated: boolean): MailFailure {
     const { blames, problem, told } = failure;
-    if (blames === "policy" || this.#doubt?.pausesQueue || this.#refusedInRow.size >= maxRefusedInRow) {
+    if (blames === "policy" || this.doubt?.pausesQueue || this.#refusedInRow.size >= maxRefusedInRow) {
       const general = blames === "unknown" && told.startsWith("4") ? "busy" : "refused";
       const hasAdvice = !["address", "large", "rejected"].includes(problem);
-      this.#doubt = { ...failure, problem: hasAdvice ? problem : general, isFinal: false, pausesQueue: true };
-      return this.#doubt;
+      this.doubt = {
+        ...failure,
+        problem: hasAdvice ? problem : general,
+        isFinal: false,
+        pausesQueue: true,
+        isRepeated,
+      };
+      return this.doubt;
     }
     if (blames === "mail") return failure;
-    this.#doubt = { ...failure, problem: problem === "address" ? "rejected" : problem };
-    return this.#doubt;
+    this.doubt = { ...failure, problem: problem === "address" ? "rejected" : problem };
+    return this.doubt;
   }
 }

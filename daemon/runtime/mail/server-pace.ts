@@ -37,7 +37,7 @@ interface Limit {
 function computePauseMs({ failure, refusals }: Pause, haste: Haste): number {
   // Only another mail can show that the server works, so the next ones are tried soon.
   if (failure.pausesQueue)
-    return failure.blames === "mail" || haste === "cuts-pause"
+    return (failure.blames === "mail" && !failure.isRepeated) || haste === "cuts-pause"
       ? 0
       : Math.min(refusals * probeStepMs, minuteMs);
   const pauses = failure.problem === "unreachable" ? outagePausesMs : refusalPausesMs;
@@ -75,7 +75,9 @@ export class ServerPace {
       return;
     }
     const at = this.#clock.monotonic();
-    const before = this.#pause?.failure.problem === failure.problem ? this.#pause : undefined;
+    const { problem, pausesQueue } = this.refusal ?? {};
+    const before =
+      problem === failure.problem || (pausesQueue && failure.pausesQueue) ? this.#pause : undefined;
     if (failure.problem === "busy" && !before) this.#measureLimit(at);
     // What became of one mail says nothing about those that wait.
     const { mayHaveArrived: _, ...reason } = failure;

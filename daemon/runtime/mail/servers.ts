@@ -115,6 +115,11 @@ export class MailServers {
     }
   }
 
+  /** Takes up a refusal from before a restart, so that no mail is given up until one is accepted. */
+  restoreDoubt(failure: MailFailure): void {
+    for (const { history } of this.#listChannels()) history.doubt = failure;
+  }
+
   /** Ends every pause. */
   resume(): void {
     for (const { pace } of this.#listChannels()) pace.resume();

@@ -146,7 +146,7 @@ export class SmtpClient {
     const failure = await runStep(session, (done) => session.send(mail.getEnvelope(), content, done)).then(
       () => undefined,
       (error: SmtpError): MailFailure => ({
-        ...toMailFailure(error, this.#account),
+        ...toMailFailure(error, this.#account, mail.getEnvelope()),
         ...(content.readableEnded && error.responseCode === undefined && { mayHaveArrived: true }),
       }),
     );

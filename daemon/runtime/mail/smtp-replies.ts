@@ -2,6 +2,9 @@
 
 import type { MailAccount } from "./mail-accounts.ts";
 import { findConnectionError, type MailFailure, type MailProblem } from "./mail-failure.ts";
+import type { ComposedMail } from "./smtp.ts";
+
+type Envelope = ReturnType<ComposedMail["getEnvelope"]>;
 
 /** An error of Nodemailer, or of the socket. */
 export interface SmtpError extends Error {
@@ -53,13 +56,13 @@ export function toConnectionFailure(error: SmtpError, account: MailAccount): Mai
 }
 
 /** Classifies a failure to hand a mail over. It is final only if its codes blame this very mail for good. */
-export function toMailFailure(error: SmtpError, account: MailAccount): MailFailure {
+export function toMailFailure(error: SmtpError, account: MailAccount, envelope: Envelope): MailFailure {
   const { code, responseCode, response = "" } = error;
   if (responseCode === undefined)
     return code === "EENVELOPE" && error.command === "API"
       ? { problem: "address", told: error.message.slice(0, 300), isFinal: true, blames: "mail" }
       : toConnectionFailure(error, account);
-  const [blames, problem] = classifyReply(error, responseCode);
+  const [blames, problem] = classifyReply(error, responseCode, envelope);
   const told = response.slice(0, 300);
   if (blames === "mail") return { problem, told, isFinal: responseCode >= 500, blames };
   return { problem: findAdvice(error) ?? problem, told, isFinal: false, blames };
@@ -68,6 +71,7 @@ export function toMailFailure(error: SmtpError, account: MailAccount): MailFailu
 function classifyReply(
   { command, response = "" }: SmtpError,
   code: number,
+  { from, to }: Envelope,
 ): [NonNullable<MailFailure["blames"]>, MailProblem] {
   const status = /^\d{3}[ -]#?[45]\.(\d+\.\d+)\b/.exec(response)?.[1] ?? "";
   const isPermanent = code >= 500;
@@ -77,7 +81,10 @@ function classifyReply(
   if (isPermanent && statusOf.size.test(status)) return ["mail", "large"];
   // 552 may mean the size of the mail, which a server can refuse at any step.
   if (command === "MAIL FROM" && code !== 552) return ["sender", isPermanent ? "sender" : "busy"];
-  if (isAtRecipient && statusOf.recipient.test(status)) return ["mail", problem];
+  const words = response.toLowerCase().split(/[\s<>:,"]+/);
+  const isNamed = (address: string): boolean => words.includes(address.toLowerCase());
+  if (isAtRecipient && statusOf.recipient.test(status))
+    return from && isNamed(from) && !to.some(isNamed) ? ["policy", "sender"] : ["mail", problem];
   return [code === 530 || (isPermanent && statusOf.policy.test(status)) ? "policy" : "unknown", problem];
 }
 

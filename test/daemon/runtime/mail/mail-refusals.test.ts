@@ -189,3 +189,52 @@ test("a mail that is refused for two days while others pass is listed as undeliv
   assert.deepEqual([site.listArrived().length, listGivenUp(site.mailer).length], [20, 2]);
   assert.deepEqual(site.listFindings(site.mailer), ["advice mail-failed"]);
 });
+
+test("a recipient's status code loses no mail if the reply names only the sender", async () => {
+  let reply: string | false = "550 5.1.1 <Print@school.example>... Who?";
+  await using site = await startSite((step) => step === "RCPT" && reply);
+  await sendBulk(site.mailer, ["ann"]);
+  assert.deepEqual([listGivenUp(site.mailer), site.listFindings(site.mailer)], [[], ["needs mail-stuck"]]);
+  reply = false;
+  await site.pass(minuteMs);
+  reply = "550 5.1.1 <gone@school.example> unknown, from <print@school.example>";
+  await sendBulk(site.mailer, ["gone"]);
+  assert.deepEqual([site.listArrived(), listGivenUp(site.mailer)], [["ann"], ["gone"]]);
+});
+
+test("a restart during a pause gives up none of the mails that wait", async () => {
+  let isRepaired = false;
+  await using site = await startSite((step) => step === "RCPT" && !isRepaired && "550 5.1.1 Who?");
+  await sendBulk(site.mailer, listNames(4));
+  await site.pass(30 * secondMs);
+  await sendBulk(site.mailer, ["fifth"]);
+  await site.mailer.amend(({ mail }) => (mail.to.startsWith("fifth") ? undefined : mail));
+  const mailer = await site.start();
+  await site.pass(minuteMs);
+  assert.deepEqual([listGivenUp(mailer), site.listFindings(mailer)], [[], ["needs mail-stuck"]]);
+  isRepaired = true;
+  await site.pass(2 * minuteMs);
+  assert.deepEqual(site.listArrived().toSorted(), listNames(4));
+});
+
+test("mails that were given up wait again if a test mail is the fifth to be refused", async () => {
+  let isRepaired = false;
+  await using site = await startSite((step) => step === "RCPT" && !isRepaired && "550 5.1.1 Who?");
+  await sendBulk(site.mailer, listNames(4));
+  await site.mailer.attempt(mailTo("test"));
+  isRepaired = true;
+  await site.mailer.attempt(mailTo("test"));
+  await site.settle();
+  assert.deepEqual(site.listArrived().toSorted(), [...listNames(4), "test"]);
+});
+
+for (const replies of [["550 5.1.1 Who?"], ["554 5.7.1 Relay access denied", "554 5.7.1 No"]])
+  test(`a server that keeps answering ${JSON.stringify(replies)} is asked ever more slowly`, async () => {
+    let turn = 0;
+    await using site = await startSite((step) => step === "RCPT" && (replies[turn++ % replies.length] ?? ""));
+    await sendBulk(site.mailer, listNames(60));
+    await site.pass(5 * minuteMs, secondMs);
+    const before = site.counts.refusals;
+    await site.pass(5 * minuteMs, secondMs);
+    assert.ok(site.counts.refusals - before <= 20, `${site.counts.refusals - before} refusals`);
+  });

@@ -11,14 +11,15 @@ import { needs } from "#test/setup/tools.ts";
 
 const skip = needs("root") || needsPackages(["postfix"]);
 const servers = [
-  { limit: "smtpd_client_message_rate_limit = 30", links: 70, pauses: true },
-  { limit: "smtpd_client_recipient_rate_limit = 30", links: 40, pauses: true },
-  { limit: "smtpd_client_connection_rate_limit = 3", links: 40, pauses: false },
-  { limit: "smtpd_end_of_data_restrictions = sleep 65", links: 1, pauses: false },
+  { limit: "smtpd_client_message_rate_limit = 30", links: 70, maxRefused: 4 },
+  // This refusal answers RCPT, so the box tries each of the ten mails beyond the limit to see whom it concerns.
+  { limit: "smtpd_client_recipient_rate_limit = 30", links: 40, maxRefused: 10 },
+  { limit: "smtpd_client_connection_rate_limit = 3", links: 40, maxRefused: 0 },
+  { limit: "smtpd_end_of_data_restrictions = sleep 65", links: 1, maxRefused: 0 },
 ];
 
 describe("each link arrives once through Postfix", { skip, concurrency: true }, () => {
-  for (const { limit, links, pauses } of servers)
+  for (const { limit, links, maxRefused } of servers)
     test(`with ${limit}`, { timeout: 480_000 }, async (t) => {
       await using inbox = await startSmtpServer();
       const settings = `smtpd_client_event_limit_exceptions =\n${limit}`;
@@ -43,7 +44,7 @@ describe("each link arrives once through Postfix", { skip, concurrency: true }, 
       };
       await until("all links to arrive", isDone, 360_000);
       assert.deepEqual(inbox.mails.flatMap(({ to }) => to).toSorted(), logins.map(addressOf).toSorted());
-      assert.equal(hasPaused, pauses);
-      assert.ok(refused.size <= (pauses ? 4 : 0), `${refused.size} mails were refused`);
+      assert.equal(hasPaused, maxRefused > 0);
+      assert.ok(refused.size <= maxRefused, `${refused.size} mails were refused`);
     });
 });
