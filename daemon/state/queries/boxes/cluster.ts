@@ -59,8 +59,11 @@ export const clusterQueries: QueryTable<ClusterQueries> = {
     answer: (state, { box, hash }) => {
       const { box: shared = box, since = 0 } = state.get(keys.meta)?.sharedUuids ?? {};
       const token = hash === undefined ? undefined : state.get(keys.token(hash));
+      const record = state.get(keys.box(box));
+      // A box that restored another's backup has never joined.
+      const joinedAt = record?.joinedAt ?? (record?.replaces ? since : 0);
       // Android refuses a saved printer whose UUID changes, and a phone may have saved the one of this box.
-      const mayBeSaved = token && Math.max(token.createdAt, state.get(keys.box(box))?.joinedAt ?? 0) < since;
+      const mayBeSaved = token && Math.max(token.createdAt, joinedAt) < since;
       return mayBeSaved ? box : shared;
     },
     scope: "unscoped",

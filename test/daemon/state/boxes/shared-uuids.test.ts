@@ -58,3 +58,13 @@ test("an upgrade changes the UUID of no personal address, and the first box's UU
   world.must({ name: "remove-box", by, box: library, reason: "broken" });
   assert.equal(uuidBoxAt(world, attic), library);
 });
+
+test("a box that restores an upgraded site's backup gives old personal addresses the first box's UUIDs", () => {
+  const world = createTwoBoxes();
+  world.apply(new Map([[keys.meta, { level: sharedUuidsFrom - 1, incarnation: "i", currency: "EUR" }]]));
+  addAddress(world, "old");
+  world.now += 1000;
+  world.must({ name: "raise-level", by, firstBox: box });
+  world.apply(new Map([[keys.box(attic), { id: attic, name: "hall", role: "voter", replaces: box }]]));
+  assert.equal(uuidBoxAt(world, attic, "old"), box);
+});
