@@ -4,7 +4,7 @@ import { noonOf } from "#domain/calendar.ts";
 import type { LibraryProblem, LibraryTrial } from "#features/sign-in/index.ts";
 import { formatDay } from "#words/format.ts";
 import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
-import { type Language, say } from "#words/say.ts";
+import { fill, type Language, say } from "#words/say.ts";
 import { fail, pass, type ServiceEntry, type ServiceFact, type TestOutcome } from "./service-entry.ts";
 
 /** The TLS alerts of a server that misses the client's certificate, or refuses it. */
@@ -22,7 +22,7 @@ function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Con
   if (!card) return pass((language) => say(language, "service.test.library"));
   if (typeof card === "string") return fail((language) => say(language, `patrons.card.${card}`));
   const isStopped = card.blocks.some((block) => settings[`stop${block}`]);
-  const checked = isStopped ? "blocked" : "right";
+  const checked = card.isPinRight ? "right" : "unchecked";
   const listRead = (language: Language): ServiceFact[] => {
     const unsent = say(language, "patrons.unsent");
     const blocks = card.blocks.map((block) => say(language, `patrons.block.${block}`));
@@ -40,7 +40,7 @@ function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Con
     ];
   };
   return {
-    ...pass((language) => say(language, `patrons.card.${card.isPinRight ? checked : "unchecked"}`)),
+    ...pass((language) => say(language, `patrons.card.${isStopped ? "blocked" : checked}`)),
     listRead,
   };
 }
@@ -50,9 +50,10 @@ export const library: ServiceEntry = {
   isOn: ({ config }) => config.library.url !== undefined,
   listFacts({ config }, language) {
     const server = parseLibraryUrl(config.library.url);
+    const how = say(language, server?.isEncrypted ? "patrons.encrypted" : "patrons.unencrypted");
     return [
       ["service.fact.server", server?.host ?? ""],
-      ["service.fact.pins", say(language, server?.isEncrypted ? "patrons.encrypted" : "patrons.unencrypted")],
+      ["service.fact.pins", config.library.cardAlone ? fill(language, "patrons.card-alone", { how }) : how],
       ["service.fact.source", config.library.institution],
     ];
   },

@@ -39,7 +39,7 @@ export const services = {
   "patrons.card.unchecked":
     "This card signs in with any PIN, because the library system checks none. Anyone who knows its number can use its credit and documents.",
   "patrons.card.right": "The test card signs in, and a wrong PIN is refused.",
-  "patrons.card.blocked": "The test card's PIN is right, but a block stops it from printing.",
+  "patrons.card.blocked": "A block stops the test card from printing.",
   "patrons.card.wrong": "The test card's number or PIN is wrong. Type them again.",
   "patrons.card.unknown":
     "The library system refuses the test card. Check its number, its PIN and the institution code.",
@@ -56,6 +56,7 @@ export const services = {
   "patrons.block.Barred": "barred from borrowing",
   "patrons.block.Overdue": "too many overdue items",
   "patrons.block.Owing": "owes too much",
+  "patrons.card-alone": "{how}, but a card's number may be enough to sign in",
   "patrons.encrypted": "encrypted",
   "patrons.unencrypted": "unencrypted",
   "patrons.problem.account":

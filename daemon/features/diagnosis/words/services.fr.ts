@@ -42,7 +42,7 @@ export const services: Translation<typeof english> = {
   "patrons.card.unchecked":
     "Cette carte se connecte avec n'importe quel PIN, car le système n'en vérifie aucun. Qui connaît son numéro peut dépenser son crédit et imprimer ses documents.",
   "patrons.card.right": "La carte d'essai est acceptée, et un PIN faux est refusé.",
-  "patrons.card.blocked": "Le PIN de la carte d'essai est juste, mais un blocage l'empêche d'imprimer.",
+  "patrons.card.blocked": "Un blocage empêche la carte d'essai d'imprimer.",
   "patrons.card.wrong": "Le numéro ou le PIN de la carte d'essai est faux. Saisissez-les à nouveau.",
   "patrons.card.unknown":
     "Le système refuse la carte d'essai. Vérifiez son numéro, son PIN et le code de l'institution.",
@@ -59,6 +59,7 @@ export const services: Translation<typeof english> = {
   "patrons.block.Barred": "prêt interdit",
   "patrons.block.Overdue": "trop de retards",
   "patrons.block.Owing": "dette trop élevée",
+  "patrons.card-alone": "{how}, mais le numéro de la carte peut suffire à se connecter",
   "patrons.encrypted": "chiffré",
   "patrons.unencrypted": "non chiffré",
   "patrons.problem.account":

@@ -33,7 +33,7 @@ const formatNameWithHost = (name: string, address: string | undefined): string =
 
 export function collectRegisterFacts(core: PrivacyContext): RegisterFacts {
   const { accounting, settings } = core;
-  const { clouds, mailToPrint, people, spool, visits, listen } = settings.config;
+  const { clouds, mailToPrint, library, people, spool, visits, listen } = settings.config;
   return {
     ...buildCommonFacts(core),
     ...collectDataExchanges(core),
@@ -50,6 +50,7 @@ export function collectRegisterFacts(core: PrivacyContext): RegisterFacts {
     safePrinting: core.addresses().ipps !== undefined,
     openWays: listUnencryptedChannels(core),
     secondFactor: people.secondFactor,
+    cardAlone: library.url !== undefined && library.cardAlone,
     alwaysHeld: accounting.query({ name: "queues" }).every(({ mode }) => mode === "pull"),
   };
 }

@@ -40,6 +40,7 @@ export interface RegisterFacts {
   /** The names of the printing methods that are never encrypted. */
   readonly openWays: readonly string[];
   readonly secondFactor: boolean;
+  readonly cardAlone?: boolean;
   /** True if every queue holds documents until their owner releases them. */
   readonly alwaysHeld: boolean;
 }
@@ -213,6 +214,7 @@ function weaknessesOf({
   safePages,
   safePrinting,
   secondFactor,
+  cardAlone = false,
   openWays,
   boxes,
 }: RegisterFacts): readonly string[] {
@@ -221,6 +223,7 @@ function weaknessesOf({
     ...linesIf(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),
     ...openWays.map((way) => `${way} : ces données circulent en clair.`),
     ...linesIf(!secondFactor, "Les administrateurs se connectent avec un seul mot de passe."),
+    ...linesIf(cardAlone, "Le numéro d'une carte de lecteur peut suffire à ouvrir son compte, sans PIN."),
     ...linesIf(boxes === 1, "Un seul boîtier tient les comptes : gardez une sauvegarde ailleurs."),
   ];
   return found.length === 0 ? ["Aucun point relevé dans les réglages."] : found;

@@ -138,7 +138,7 @@ export class LibrarySystem implements Library {
       const problem = error instanceof LibraryError ? error.problem : error.failure;
       const isSilent = typeof problem !== "string" && problem.problem === "silent";
       // A system may also ignore a request that it cannot read.
-      this.#hasChecksums = !(isSilent && access.hasChecksums);
+      if (isSilent) this.#hasChecksums = !access.hasChecksums;
       this.#failure = { problem, settings, skipUntil: isSilent ? clock.monotonic() + librarySilenceMs : 0 };
       log.warn("the library system could not be asked", { problem: error.message });
       return "away";
@@ -165,14 +165,18 @@ export class LibrarySystem implements Library {
       });
     }
     // Some systems call a patron unknown whose PIN is wrong.
-    if (!answer.isKnown) return pin !== undefined && answer.isPinRight === false ? "wrong" : "unknown";
+    if (answer.isKnown === false)
+      return pin !== undefined && answer.isPinRight === false ? "wrong" : "unknown";
     if (answer.barcode.toLowerCase() !== barcode.toLowerCase()) {
       // Koha also finds patrons by their user name, and answers with the barcode. That is no fault of the system.
       if (!user && /\D/.test(barcode)) return "unknown";
       throw new LibraryError("other-patron");
     }
-    if (pin === undefined || (answer.isPinRight === undefined && config.library.cardAlone)) return answer;
-    if (answer.isPinRight === undefined) throw new LibraryError("pin-unchecked");
+    if (pin === undefined) return answer;
+    if (answer.isPinRight === undefined) {
+      if (config.library.cardAlone && answer.isKnown) return answer;
+      throw new LibraryError("pin-unchecked");
+    }
     if (!answer.isPinRight) return "wrong";
     if (isRemembered) return answer;
     // Some systems call any PIN right. Others count failed attempts, so this is tried only once for each PIN.

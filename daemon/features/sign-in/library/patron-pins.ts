@@ -32,7 +32,9 @@ export function createPatronPins(
   return {
     barcodeOf,
     async check(user, barcode, pin) {
-      const isRemembered = await passwords.isRemembered(user, pin);
+      // A PIN that may have gone unchecked must not outlast that setting. No real PIN has a bar.
+      const marked = config.library.cardAlone ? `|${pin}` : pin;
+      const isRemembered = (await passwords.isRemembered(user, marked)) && !pin.includes("|");
       // A word and a password are a mistyped login of the staff, whose password must stay in the box.
       if (!user && !/\d/.test(barcode) && /\D/.test(pin)) return undefined;
       const verdict = await library.check({ barcode, pin, isRemembered });
@@ -42,7 +44,7 @@ export function createPatronPins(
         return isRemembered ? (refuseIfBlocked(user) ?? user) : undefined;
       }
       if (typeof verdict !== "string" && !isRefusal(verdict)) {
-        await passwords.remember(verdict, pin);
+        await passwords.remember(verdict, marked);
         return verdict;
       }
       // A slip of the finger, or a stranger's guess, says nothing against the remembered PIN.

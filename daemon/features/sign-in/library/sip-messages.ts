@@ -18,8 +18,8 @@ type Block = (typeof blockNames)[number];
 /** The fields of message 64 that the box uses. Address, birth date, debts and loans are never read. */
 export interface PatronAnswer {
   readonly barcode: string;
-  readonly isKnown: boolean;
-  /** Undefined if the system does not say. A patron is "known" also with a wrong PIN. */
+  /** This and the next are undefined if the system does not say. A patron is "known" also with a wrong PIN. */
+  readonly isKnown: boolean | undefined;
   readonly isPinRight: boolean | undefined;
   readonly name: string;
   readonly category: string;
@@ -76,6 +76,7 @@ function readAnswer(line: Buffer, today: string, charset?: Charset): PatronAnswe
   // Polaris has the expiry in PX, and the category where others have the expiry.
   const isPolaris = fields.some((field) => field.startsWith("PX")) && !readDay("PA");
   const expires = readDay("PA") ?? readDay("PX") ?? readDay("PE");
+  const readYesOrNo = (id: string): boolean | undefined => (read(id) === "" ? undefined : read(id) === "Y");
   const hasFlag = (position: number): boolean => flags[position - 1] === "Y";
   const has = {
     Lost: hasFlag(5),
@@ -86,8 +87,8 @@ function readAnswer(line: Buffer, today: string, charset?: Charset): PatronAnswe
   };
   return {
     barcode: read("AA"),
-    isKnown: read("BL") !== "N",
-    isPinRight: read("CQ") === "" ? undefined : read("CQ") === "Y",
+    isKnown: readYesOrNo("BL"),
+    isPinRight: readYesOrNo("CQ"),
     name: read("AE"),
     category: read("PC") || read("FU") || read("PT") || (isPolaris ? read("PA") : ""),
     number: read("XI"),

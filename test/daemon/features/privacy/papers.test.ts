@@ -27,9 +27,10 @@ test("the GDPR processing register lists retention periods, recipients and unans
   const before = await fetchPaper(it, "privacy-register");
   assert.match(before, /Titres des documents imprimés<\/td><td>7 jours/);
   assert.match(before, /Les pages ne sont pas chiffrées/);
-  assert.doesNotMatch(before, /Nextcloud|LPD|deux étapes|Visiteurs/);
+  assert.doesNotMatch(before, /Nextcloud|LPD|deux étapes|Visiteurs|sans PIN/);
   const at = { host: "0.0.0.0", port: 1 };
-  changeConfig(it, ({ listen, people, spool, visits }) => ({
+  changeConfig(it, ({ library, listen, people, spool, visits }) => ({
+    library: { ...library, url: "sip2s://catalogue.school.example:6443", cardAlone: true },
     clouds: { nextcloud: "https://cloud.school.example/nc" },
     listen: { ...listen, https: at, ipps: at, lpd: at },
     people: { ...people, secondFactor: true },
@@ -51,6 +52,7 @@ test("the GDPR processing register lists retention periods, recipients and unans
   for (const pattern of [
     /Nextcloud \(cloud\.school\.example\)/,
     /Envoi par LPD activé/,
+    /ouvrir son compte, sans PIN/,
     /montants envoyés à : intranet\.school\.example\./,
     /clé d'accès : timetable\./,
     /déposées sur : files1, files2\./,

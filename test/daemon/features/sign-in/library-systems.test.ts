@@ -144,3 +144,24 @@ test("a name shows its character set, and an account keeps the reading that it h
     for (const name of names) assert.equal(parsePatronAnswer(lineOf(name, charset), "20270101").name, name);
   assert.equal(parsePatronAnswer(lineOf("Zoé", "cp850"), "20270101", "Zo‚").name, "Zo‚");
 });
+
+test("a PIN that nobody checked works in an outage only while the number alone is accepted", async (t) => {
+  const { enter, set, system, ordinary } = await setUp(t, "folio", { checksPins: false });
+  const enterWith = (pin: string) => enter(ordinary.barcode, pin);
+  set({ cardAlone: true });
+  await enterWith("0000");
+  set({ password: "wrong" });
+  assert.equal(await enterWith("0000"), ordinary.name);
+  set({ cardAlone: false, ...system.account });
+  assert.deepEqual([await enterWith("0000"), await enterWith("|0000")], ["sign-in-failed", "sign-in-failed"]);
+});
+
+test("a refused account does not make the box forget that checksums are not understood", async (t) => {
+  const { system, library, set } = await setUp(t, "folio");
+  await library.test();
+  set({ password: "wrong" });
+  await library.test();
+  const before = system.received.length;
+  await library.test();
+  assert.equal(system.received.length, before + 1);
+});

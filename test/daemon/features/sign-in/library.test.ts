@@ -3,8 +3,11 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
+import type { Config } from "#config/index.ts";
 import { type FakeLibrary, type FakePatron, sipAccount, startLibrarySystem } from "#demo/library-system.ts";
 import type { User } from "#domain/people/user.ts";
+import type { DiagnosisContext } from "#features/diagnosis/service.ts";
+import { library as libraryService } from "#features/diagnosis/services/library-service.ts";
 import { librarySilenceMs } from "#features/sign-in/library/library-system.ts";
 import { libraryTimeoutMs } from "#features/sign-in/library/sip-connection.ts";
 import { setSiteAuthorities } from "#runtime/outgoing/site-authorities.ts";
@@ -12,6 +15,7 @@ import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
 import { keys } from "#state/storage/keys.ts";
 import { amelie, buildDocumentFacts, hall, jobOf, operator } from "#test/daemon/state/school.ts";
 import { createSelfSigned } from "#test/fakes/clouds/self-signed.ts";
+import { partial } from "#test/fakes/partial.ts";
 import { barcode, nameOf, startSignIn } from "./library-sign-in.ts";
 
 async function setUp(t: TestContext, dialect: FakeLibrary["dialect"] = "sipserver") {
@@ -96,6 +100,24 @@ test("a right checksum, a sequence number and the field BL are not demanded", as
   server.send = (socket, bytes) => socket.write(String(bytes).replace(/AY.AZ..../, "AY0AZ0000"));
   server.rewrite = (answer) => answer.replace("BLY|", "");
   assert.deepEqual([await enter(barcode, "0000"), await enter()], ["sign-in-failed", "Zoé Lang"]);
+});
+
+test("the number alone is not enough unless the system says that it knows the card", async (t) => {
+  const { enter, server, set } = await setUp(t);
+  set({ cardAlone: true });
+  server.rewrite = (answer) => answer.replace("BLN|", "");
+  assert.equal(await enter("29999"), "library-away");
+});
+
+test("the service's card and its test say what holds when the number alone is accepted", async (t) => {
+  const { library, server, set, zoe } = await setUp(t);
+  const config = partial<Config>({ library: set({ cardAlone: true }) });
+  const context = partial<DiagnosisContext>({ config, library });
+  assert.match(String(await libraryService.listFacts(context, "en")), /number may be enough/);
+  server.rewrite = (answer) => answer.replace(/CQ.\|/, "");
+  zoe.flags = "    Y";
+  const outcome = await libraryService.planTest(context)?.run("admin", { barcode, pin: "0000" });
+  assert.equal(outcome?.describe("en"), "A block stops the test card from printing.");
 });
 
 test("a request is sent again when the system asks for that", async (t) => {
