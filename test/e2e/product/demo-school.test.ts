@@ -8,12 +8,11 @@ import { access, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
-import type { Page } from "playwright-core";
+import { longDocument } from "#demo/finished-elsewhere.ts";
 import { seeAsAccounts } from "#demo/see-as-bar.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { jobReports } from "#domain/reports/report.ts";
 import type { ReportView } from "#features/reports/routes/reports.ts";
-import type { SimulationView } from "#features/terminals/routes/simulation.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { hasPictures } from "#test/e2e/support/browser/in-page.mjs";
@@ -85,7 +84,8 @@ const linkOf = ({ output }: School, name: string): string =>
   new RegExp(`^ +${name} +(\\S+)`, "m").exec(output)?.[1] ?? assert.fail(output);
 
 test("the demo school has two years of consistent ledger, nine printers, a jam and held jobs", {
-  timeout,
+  // The first test also waits for the demo to generate its history, which takes longer than any test.
+  timeout: 3 * timeout,
 }, async () => {
   const it = await getSharedSchool();
   assert.match(it.output, /3 pages came out, 1 in colour/);
@@ -251,24 +251,6 @@ test("the demo switches user with one click, which a real box does not allow", {
   await picture("demo-home");
 });
 
-/**
- * Delays the paper jam that the demo's simulation bar requests until the next side has printed. The test
- * cannot time the click itself: the whole job takes under two seconds, less than a busy browser needs to draw
- * that side and handle a click.
- */
-async function jamAfterNextSide(page: Page): Promise<void> {
-  const sides = async (): Promise<number> => {
-    const answer = await page.request.get(new URL("/api/v1/kiosk/simulation", page.url()).href);
-    const { printers } = (await answer.json()) as SimulationView;
-    return printers.find(({ name }) => name === "hall")?.sides.length ?? 0;
-  };
-  const before = await sides();
-  await page.route("**/kiosk/simulation/printers/hall", async (route) => {
-    await until("the next side", async () => (await sides()) > before || undefined);
-    await route.fulfill({ response: await route.fetch() });
-  });
-}
-
 test("the demo's toolbar simulates a card, a jam and a copy, and shows the printed pages", {
   skip: needs("chromium-headless-shell"),
   timeout,
@@ -292,15 +274,9 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   await page.locator("[aria-pressed=true]").first().waitFor();
   await strip.getByRole("button", { name: "#", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
-  await jamAfterNextSide(page);
-  await strip.getByRole("button", { name: /^hall : Bourrage/i }).click();
   await strip.getByRole("button", { name: "#", exact: true }).click();
   const paper = strip.getByRole("img");
   await strip.locator("img").nth(3).waitFor();
-  await page.getByRole("heading", { name: "L'imprimante s'est arrêtée" }).waitFor();
-  await picture("strip-jam-1280");
-  await accessible();
-  await strip.getByRole("button", { name: /^hall : En marche/i }).click();
   await page.getByText("4 pages imprimées").waitFor();
   await picture("strip-done-1280");
   // Wait until the pictures of the printed pages have really loaded; the browser knows an image's size only
@@ -328,7 +304,8 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
     .first()
     .waitFor();
 
-  // The teacher has a document that is long enough to jam. Her order at the print room is not offered.
+  // The teacher's document takes 48 s to print, so even a slow browser jams it in time. Her order at the
+  // print room is not offered.
   await strip.getByRole("button", { name: "Mme Martin" }).click();
   const document = page.getByRole("button", { name: /^Annales de français.*120 pages/ });
   // On some days, the school's past has left her messages to read first.
@@ -339,6 +316,21 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   assert.equal(await page.getByText("Textes du bac blanc").count(), 0);
   // Her card has ended Hugo's run of copies.
   await until("the charge", async () => ((await balance()) < before ? true : undefined));
+
+  const { jobs } = JSON.parse(await it.quoin("job", "list", "--held")) as {
+    jobs: { number: number; title?: string }[];
+  };
+  const { number } = jobs.find(({ title }) => title?.startsWith(longDocument.title)) ?? assert.fail();
+  await page.getByRole("button", { name: /^Imprimer 120 pages/ }).click();
+  await page.getByRole("heading", { name: /^Page \d+ sur 120/ }).waitFor();
+  await strip.getByRole("button", { name: /^hall : Bourrage/i }).click();
+  const stopped = page.getByRole("heading", { name: "L'imprimante s'est arrêtée" });
+  await stopped.waitFor();
+  await picture("strip-jam-1280");
+  await accessible();
+  await strip.getByRole("button", { name: /^hall : En marche/i }).click();
+  await stopped.waitFor({ state: "hidden" });
+  await it.quoin("job", "stop", String(number));
 });
 
 test("in the demo, a card at the copier's panel unlocks it and the copy is charged", {
