@@ -1,6 +1,7 @@
 // A small test cluster: a command executor, and boxes whose connections to it a test can cut. Each box writes
 // its offline journal to a real disk. Time stands still until a test advances it.
 
+import { untilEqual } from "#test/runner/deadline.ts";
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -144,7 +145,7 @@ export class OfflineBox {
   }
 
   /** Like `until`, but fails as an assertion if `read` still returns another value at the deadline. */
-  async untilEqual<T>(read: () => T, expected: T, ms = 0): Promise<void> {
+  async untilEqual(read: () => unknown, expected: unknown, ms = 0): Promise<void> {
     const isRight = (): boolean => read() === expected || isDeepStrictEqual(read(), expected);
     await this.until(isRight, ms).catch((error: unknown) => {
       if (!(error instanceof DeadlineError)) throw error;

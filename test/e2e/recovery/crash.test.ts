@@ -73,8 +73,9 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   const number = await printJob(box.ready.ipp, document);
   const job = await until("a priced job", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
-    return jobs.find((job) => job.price === priceOf[3] && job.number === number);
+    return jobs.find((job) => job.price !== undefined && job.number === number);
   });
+  assert.equal(job.price, priceOf[3]);
   assert.equal(await box.stop(), 0);
   return {
     printer,

@@ -374,8 +374,9 @@ test(`after SIGKILL during ${submissions} submissions, every acknowledged job is
     assert.equal(listed.find((job) => job.title === title)?.number, number);
   const next = await printJob(life.ready.ipp, buildCalibrationPdf("Next"), "amelie", "Next");
   assert.ok(!listed.some(({ number }) => number === next), "no number comes again");
-  await until("every job to be priced", async () => {
+  const priced = await until("every job to be priced", async () => {
     const { jobs } = await life.client.call("GET /api/v1/jobs", { query: { held: "true", limit: 1000 } });
-    return jobs.every(({ price }) => price === 3000) || undefined;
+    return jobs.every(({ price }) => price !== undefined) ? jobs : undefined;
   });
+  for (const { title, price } of priced) assert.equal(price, 3000, title);
 });

@@ -6,10 +6,10 @@ import { readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { startStripe, stripeKey, stripeWebhookSecret } from "#demo/payments/stripe-server.ts";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
-import { untilEqual } from "#test/runner/deadline.ts";
+import { untilEqual, untilMatch } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, say } from "#words/index.ts";
-import { type TestBox, until } from "../support/box-process.ts";
+import type { TestBox } from "../support/box-process.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
@@ -110,11 +110,12 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   const code = await codeOn(page);
   assert.notEqual(code, await codeOn(other.page));
   // Retry, because on a busy machine the terminal may time out and ask for the code again.
-  const shown = await until("the terminal to take the code", async () => {
+  const typeCodeIfAsked = async (): Promise<string> => {
     const now = await readScreenText(box);
     if (/type your code/.test(now)) await pressKeys(box, `${code}#`);
-    return /0\.40/.test(now) ? now : undefined;
-  });
+    return now;
+  };
+  const shown = await untilMatch("the terminal to take the code", typeCodeIfAsked, /0\.40/);
   assert.match(shown, /Dossier/);
   assert.doesNotMatch(shown, /Secret/);
   await pressKeys(box, "0##");
