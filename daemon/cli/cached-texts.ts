@@ -1,6 +1,6 @@
 // Loads the French and English texts of a command that runs from the sources. They lie in some 300 modules,
 // which take a third of a command's time, so a copy of them is kept in one file until one of them changes.
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { dirname } from "node:path";
 
@@ -51,8 +51,8 @@ function readCurrentCache(file: string): TextCache | undefined {
 function saveCache(file: string, cache: TextCache): void {
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(`${file}.${process.pid}`, JSON.stringify(cache));
-    renameSync(`${file}.${process.pid}`, file);
+    // A command that meets a half-written file cannot parse it, and reads the modules.
+    writeFileSync(file, JSON.stringify(cache));
   } catch {
     // In a checkout that is read-only, a command is only slower.
   }

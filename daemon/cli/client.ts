@@ -11,12 +11,10 @@ import { defined } from "#domain/defined.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
+import { request } from "#runtime/outgoing/http-request.ts";
 import type { Language } from "#words/index.ts";
 import { connectSecurely } from "./secure-connection.ts";
 import { usageError } from "./usage-error.ts";
-
-// An import would evaluate all of node:http's exports, and one of them loads a second HTTP client.
-const { request } = process.getBuiltinModule("node:http");
 
 export type Target =
   | { readonly socketPath: string }

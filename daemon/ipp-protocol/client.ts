@@ -7,12 +7,10 @@ import { type BlockList, connect as connectPlain, isIP, type Socket } from "node
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "#runtime/clock.ts";
 import { createUnreachableFault, type Fault, isFault, printerFault } from "#runtime/faults.ts";
+import { request as httpRequest } from "#runtime/outgoing/http-request.ts";
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
 import type { Message } from "./message.ts";
-
-// An import would evaluate all of node:http's exports, and one of them loads a second HTTP client.
-const { request: httpRequest } = process.getBuiltinModule("node:http");
 
 export interface IppCallOptions {
   readonly clock: Clock;

@@ -5,9 +5,7 @@ import { charsetAndLanguage, group, textOf } from "#ipp-protocol/build.ts";
 import { encode, MessageReader } from "#ipp-protocol/codec.ts";
 import { isSuccess } from "#ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
-
-// An import would evaluate all of node:http's exports, and one of them loads a second HTTP client.
-const { request } = process.getBuiltinModule("node:http");
+import { request } from "#runtime/outgoing/http-request.ts";
 
 /** The response size limit, far above a list of several thousand queues. */
 const maxResponseBytes = 64 * 1024 * 1024;
