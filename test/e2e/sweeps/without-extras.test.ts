@@ -30,7 +30,9 @@ async function copyProduct(copy: string): Promise<void> {
 
 /** Allows unused names, because a list may have imported a helper only for an extra. */
 async function compile(folder: string, include: readonly string[]): Promise<void> {
-  const compilerOptions = { noUnusedLocals: false, noUnusedParameters: false };
+  // The pages take types from the daemon, which needs Node's. Otherwise their tests bring those in.
+  const types = basename(folder) === "webui" ? ["node", "vite/client"] : ["node"];
+  const compilerOptions = { types, noUnusedLocals: false, noUnusedParameters: false };
   const project = join(folder, "tsconfig.product.json");
   await writeFile(project, JSON.stringify({ extends: "./tsconfig.json", compilerOptions, include }));
   const tsc = join(root, "node_modules/typescript-7/bin/tsc");
