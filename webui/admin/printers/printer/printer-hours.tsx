@@ -8,12 +8,14 @@ import { bindParts } from "#shared/forms/fields.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 
-/** The text of each switch, which also has a `.hint`. A button at the head of the page sets `outOfService`. */
-const switchLabels = {
-  pinNeeded: "printer.pin-needed",
-  cleared: "printer.cleared",
-} as const satisfies Record<Exclude<PrinterSwitch, "outOfService">, string>;
-type Switch = keyof typeof switchLabels;
+/** A button at the head of the page sets `outOfService`. */
+type Switch = Exclude<PrinterSwitch, "outOfService">;
+
+/** The build finds a hint's text only where `labelled` is called with its key written out. */
+const switchLabels: Record<Switch, (words: Words) => ReturnType<Words["labelled"]>> = {
+  pinNeeded: ({ labelled }) => labelled("printer.pin-needed"),
+  cleared: ({ labelled }) => labelled("printer.cleared"),
+};
 const switches = Object.keys(switchLabels) as Switch[];
 
 /** Restrictions on the use of a printer. An empty list of opening hours means always open. */
@@ -40,10 +42,10 @@ export function findChangedUsageRules(
   return Object.fromEntries(changed.map((name) => [name, rules[name]]));
 }
 
-export const describeUsage = ({ say }: Words, printer: PrinterView): string =>
+export const describeUsage = (words: Words, printer: PrinterView): string =>
   [
-    printer.hours?.map(({ from, to }) => `${from}–${to}`).join(", ") || say("printer.usage.always"),
-    ...switches.filter((name) => printer[name]).map((name) => say(switchLabels[name])),
+    printer.hours?.map(({ from, to }) => `${from}–${to}`).join(", ") || words.say("printer.usage.always"),
+    ...switches.filter((name) => printer[name]).map((name) => switchLabels[name](words).label),
   ].join(" · ");
 
 /**
@@ -55,7 +57,8 @@ export function HoursAndClearance({
   ...rules
 }: UsageRules & { readonly change: (rules: UsageRules) => void }) {
   const { hours } = rules;
-  const { say, labelled } = useWords();
+  const words = useWords();
+  const { say } = words;
   const [first] = hours;
   const updateHours = (part: Partial<UsageRules["hours"][number]>): void => {
     const next = { from: "07:00", to: "19:00", ...first, ...part };
@@ -78,7 +81,7 @@ export function HoursAndClearance({
       </Group>
       {first && <WeekdaysField value={first.days} change={(days) => updateHours({ days })} />}
       {switches.map((name) => (
-        <SwitchField key={name} {...labelled(switchLabels[name])} {...bind(name)} />
+        <SwitchField key={name} {...switchLabels[name](words)} {...bind(name)} />
       ))}
     </Stack>
   );
