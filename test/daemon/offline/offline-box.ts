@@ -1,7 +1,6 @@
 // A small test cluster: a command executor, and boxes whose connections to it a test can cut. Each box writes
 // its offline journal to a real disk. Time stands still until a test advances it.
 
-import { untilEqual } from "#test/runner/deadline.ts";
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
