@@ -15,6 +15,7 @@ import { routes as lists } from "./features/lists/routes.ts";
 import { routes as meters } from "./features/meters/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
 import { routes as notifications } from "./features/notifications/routes.ts";
+import { routes as papers } from "./features/papers/routes.ts";
 import { routes as payments } from "./features/payments/routes.ts";
 import { routes as people } from "./features/people/routes.ts";
 import { routes as printRoom } from "./features/print-room/routes.ts";
@@ -24,6 +25,7 @@ import { routes as privacy } from "./features/privacy/routes.ts";
 import { routes as recordings } from "./features/recordings/routes.ts";
 import { routes as reports } from "./features/reports/routes.ts";
 import { routes as scans } from "./features/scans/routes.ts";
+import { routes as scim } from "./features/scim/routes.ts";
 import { routes as settings } from "./features/settings/routes.ts";
 import { routes as signIn } from "./features/sign-in/routes.ts";
 import { routes as terminals } from "./features/terminals/routes.ts";
@@ -41,6 +43,7 @@ export const contract = {
   ...vouchers,
   ...people,
   ...lists,
+  ...scim,
   ...directories,
   ...tills,
   ...payments,
@@ -56,6 +59,7 @@ export const contract = {
   ...reports,
   ...integrations,
   ...leases,
+  ...papers,
   ...privacy,
   ...backup,
   ...cluster,

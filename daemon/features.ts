@@ -19,10 +19,12 @@ import * as home from "./features/home/index.ts";
 import * as integrations from "./features/integrations/index.ts";
 import * as jobs from "./features/jobs/index.ts";
 import * as leases from "./features/leases/index.ts";
+import * as library from "./features/library/index.ts";
 import * as lists from "./features/lists/index.ts";
 import * as meters from "./features/meters/index.ts";
 import * as network from "./features/network/index.ts";
 import * as notifications from "./features/notifications/index.ts";
+import * as papers from "./features/papers/index.ts";
 import * as payments from "./features/payments/index.ts";
 import * as people from "./features/people/index.ts";
 import * as printRoom from "./features/print-room/index.ts";
@@ -32,6 +34,7 @@ import * as privacy from "./features/privacy/index.ts";
 import * as recordings from "./features/recordings/index.ts";
 import * as reports from "./features/reports/index.ts";
 import * as scans from "./features/scans/index.ts";
+import * as scim from "./features/scim/index.ts";
 import * as settings from "./features/settings/index.ts";
 import * as signIn from "./features/sign-in/index.ts";
 import * as terminals from "./features/terminals/index.ts";
@@ -59,6 +62,7 @@ export interface Services {
   readonly people: people.PeopleService;
   readonly lists: lists.ListsService;
   readonly directories: directories.DirectoriesService;
+  readonly scim: scim.ScimService;
   readonly payments: payments.PaymentsService;
   readonly copiers: copiers.CopiersService;
   readonly terminals: terminals.TerminalsService;
@@ -129,13 +133,23 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   };
 }
 
+/** Opens the parts of extras that features of the core call. Each caller declares its own as optional. */
+const openExtraParts = (core: StartupCore, { engine }: Platform) => ({
+  ...library.start(core, engine),
+  trialLog: recordings.openTrialLog(core),
+  pushedSources: scim.pushedSources,
+  pushedData: scim.openPushedData(core),
+});
+
 /** Starts the features about people, printers and money. */
 async function startBaseFeatures(core: StartupCore, platform: Platform, listening: Addresses) {
   const { ledger, printing, cluster, listen } = platform;
   const { clustered } = platform.engine;
   const networkService = await network.start(core, { clustered, listen, listening });
   const { certificates, addresses } = networkService;
+  const extraParts = openExtraParts(core, platform);
   const signInService = await signIn.start(core, {
+    ...extraParts,
     certificates,
     addresses,
     clustered,
@@ -143,7 +157,14 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     deriveUserId: directories.deriveUserId,
     directories: directories.createPasswordDirectories({ ...core, log: core.log.child("sign-in") }),
   });
-  const printersService = printers.start(core, { certificates, addresses, printing, listen, listening });
+  const printersService = printers.start(core, {
+    ...extraParts,
+    certificates,
+    addresses,
+    printing,
+    listen,
+    listening,
+  });
   const peopleService = people.start(core, {
     signIn: signInService,
     printers: printersService.printers,
@@ -152,6 +173,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
   credit.start(core);
   const listsService = lists.start(core, { ledger });
   return {
+    extraParts,
     network: networkService,
     signIn: signInService,
     printers: printersService,
@@ -159,7 +181,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     vouchers: vouchers.start(core, { addresses }),
     people: peopleService,
     lists: listsService,
-    directories: directories.start(core, { lists: listsService, certificates, addresses }),
+    directories: directories.start(core, { ...extraParts, lists: listsService, certificates, addresses }),
     tills: tills.start(core, { visits: peopleService.visits }),
     payments: payments.start(core, { certificates, addresses, ledger, clustered }),
     copiers: copiers.start(core, {
@@ -228,10 +250,10 @@ async function startDocumentFeatures(
   });
   return {
     terminals: terminalsService,
-    copiers: { ...copiersService, trialLog: base.printers.trialLog },
+    copiers: { ...base.extraParts, ...copiersService },
     scans: scansService,
     jobs: jobsService,
-    printServers: printServers.start({ certificates, upload: jobsService.upload }),
+    printServers: printServers.start({ certificates, upload: jobsService.upload, inspect: printing.inspect }),
   };
 }
 
@@ -249,6 +271,7 @@ async function startBoxFeatures(
   const { engine, ledger, cluster, logFiles, printing } = platform;
   const updatesService = updates.start(core, engine);
   const diagnosisService = diagnosis.start(core, {
+    ...earlier.extraParts,
     ...updatesService,
     signIn: earlier.signIn,
     printers: earlier.printers.printers,
@@ -318,10 +341,11 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       routes: contract,
     }),
     integrations: integrations.start(core),
+    scim: scim.start(core, base.directories),
     leases: leases.start(),
     recordings: recordings.start(core, {
+      ...base.extraParts,
       printing: platform.printing,
-      trialLog: base.printers.trialLog,
       openScanner: documents.scans.openScanner,
       clustered: engine.clustered,
     }),
@@ -331,8 +355,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   return {
     ...services,
     privacy: await privacy.start(core, {
-      certificates,
-      addresses,
+      ...base.extraParts,
       ledger,
       engine,
       logFiles,
@@ -357,6 +380,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(people.handlers, services.people),
   ...withService(lists.handlers, services.lists),
   ...withService(directories.handlers, services.directories),
+  ...withService(scim.handlers, services.scim),
   ...withService(tills.handlers, services.terminals),
   ...withService(payments.handlers, services.payments),
   ...withService(printRoom.handlers, services.jobs),
@@ -372,6 +396,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(leases.handlers, services.leases),
   ...withService(recordings.handlers, services.recordings),
   ...withService(privacy.handlers, services.privacy),
+  ...withService(papers.handlers, services.network),
   ...withService(backup.handlers, services.backup),
   ...withService(clusterFeature.handlers, services.cluster),
   ...withService(updates.handlers, services.updates),
@@ -403,7 +428,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
       network.addTrustRoutes(server, { ...core, ...services.network });
       printers.addInstallers(server, { ...core, ...services.printers }, languageFor);
       signIn.addSignInServices(server, { ...core, ...services.signIn });
-      directories.addScimServer(server, { ...core, ...services.directories }, languageFor);
+      scim.addScimServer(server, { ...core, ...services.scim }, languageFor);
       payments.addPaymentCallbacks(server, { ...core, ...services.payments });
     },
   };

@@ -124,6 +124,12 @@ export const noun = (
   verbs: readonly Command[],
 ): Command => (typeof name === "string" ? { usage: name, verbs } : { ...name, usage: name.name, verbs });
 
+/** Adds the verbs of extras to a noun of the core. */
+export const withVerbs = (base: Command, verbs: readonly Command[]): Command => ({
+  ...base,
+  verbs: [...(base.verbs ?? []), ...verbs],
+});
+
 export const positionalsOf = (usage: string): string[] => usage.match(/(?<=[<[])[\w-]+/g) ?? [];
 
 type AnyRouteCall = RouteCall<RouteName, AnyArguments, AnyArguments, unknown, Key>;

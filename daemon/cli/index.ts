@@ -1,5 +1,6 @@
 // The command line, `quoin <noun> <verb>`: parses the arguments, runs one command and returns its exit code.
 // Never loaded by `quoin run`.
+
 import yargs from "yargs";
 import { backupCommands, nightlyBackupCommand } from "#features/backup/cli.ts";
 import { clusterCommands } from "#features/cluster/cli.ts";
@@ -24,10 +25,12 @@ import {
   senderCommands,
 } from "#features/jobs/cli.ts";
 import { leaseCommands } from "#features/leases/cli.ts";
+import { libraryCommand } from "#features/library/cli.ts";
 import { importCommand, schoolYearCommand } from "#features/lists/cli.ts";
 import { meterCommands } from "#features/meters/cli.ts";
 import { certificateCommand, networkCommands } from "#features/network/cli.ts";
 import { mailCommands } from "#features/notifications/cli.ts";
+import { paperVerb } from "#features/papers/cli.ts";
 import { paymentCommands } from "#features/payments/cli.ts";
 import {
   credentialCommands,
@@ -43,6 +46,7 @@ import { privacyCommands } from "#features/privacy/cli.ts";
 import { recordCommands } from "#features/recordings/cli.ts";
 import { auditCommand, monthCommand, reportCommand } from "#features/reports/cli.ts";
 import { scanCommands } from "#features/scans/cli.ts";
+import { scimVerb } from "#features/scim/cli.ts";
 import { establishmentCommand, settingsCommand } from "#features/settings/cli.ts";
 import { signInCommands } from "#features/sign-in/cli.ts";
 import {
@@ -68,7 +72,7 @@ import { type Fault, isFault } from "#runtime/faults.ts";
 import { type Language, languageOf, say } from "#words/index.ts";
 import { faultSentence } from "#words/problems/faults.ts";
 import { BoxUnreachable, ProblemAnswer } from "./client.ts";
-import { command } from "./command.ts";
+import { command, withVerbs } from "./command.ts";
 import { Context, type ExitCode, type Io, parseLanguageOption } from "./context.ts";
 import { choice, flag, text } from "./options.ts";
 import { declareSyntax, type Runner, withParsing } from "./parsing.ts";
@@ -93,11 +97,12 @@ export const commands = [
   unitCommands,
   importCommand,
   schoolYearCommand,
-  sourceCommands,
+  withVerbs(sourceCommands, [scimVerb]),
   credentialCommands,
   slipCommand,
   signInCommands,
-  privacyCommands,
+  libraryCommand,
+  withVerbs(privacyCommands, [paperVerb]),
   delegationCommands,
   senderCommands,
   moneyCommands,

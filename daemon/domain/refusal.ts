@@ -86,12 +86,9 @@ export type RefusalCode =
   | "command-conflict" // the command id was already used with different content
   | "credit-left" // the user to be erased still has a `balance`
   | "currency-fixed" // the currency cannot change once money has moved
-  | "library-away" // the library system cannot be asked, and this box does not remember the patron
   | "patron-blocked" // the patron has a block that the library lets stop printing
   | "patron-needs-pin" // the number may be a library card's, which counts only with its PIN
   | "patron-password" // a patron changes their PIN at the library
-  | "patron-taken" // the barcode is the login of somebody else
-  | "patron-without-pin" // the library system calls any PIN right for this card
   | "directory-away" // the directory that checks the password does not answer
   | "directory-locked" // the directory has locked the account
   | "directory-must-change" // the password is right, and the directory wants it changed first

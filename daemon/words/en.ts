@@ -10,10 +10,12 @@ import { firstRun } from "#features/first-run/words.en.ts";
 import { words as integrations } from "#features/integrations/words.en.ts";
 import { words as jobs } from "#features/jobs/words.en.ts";
 import { leases } from "#features/leases/words.en.ts";
+import { library } from "#features/library/words.en.ts";
 import { words as importedLists } from "#features/lists/words.en.ts";
 import { meters } from "#features/meters/words.en.ts";
 import { words as network } from "#features/network/words.en.ts";
 import { words as notifications } from "#features/notifications/words.en.ts";
+import { papers } from "#features/papers/words.en.ts";
 import { payments } from "#features/payments/words.en.ts";
 import { words as people } from "#features/people/words.en.ts";
 import { orders } from "#features/print-room/words.en.ts";
@@ -23,6 +25,7 @@ import { privacy } from "#features/privacy/words.en.ts";
 import { recordings } from "#features/recordings/words.en.ts";
 import { words as reports } from "#features/reports/words.en.ts";
 import { scans } from "#features/scans/words.en.ts";
+import { scim } from "#features/scim/words.en.ts";
 import { words as settingPages } from "#features/settings/words.en.ts";
 import { signIn } from "#features/sign-in/words.en.ts";
 import { words as terminals } from "#features/terminals/words.en.ts";
@@ -65,6 +68,7 @@ export const en = {
   ...find,
   ...importedLists,
   ...directories,
+  ...scim,
   ...terminals,
   ...labels,
   ...credit,
@@ -78,9 +82,11 @@ export const en = {
   ...portal,
   ...printServers,
   ...privacy,
+  ...papers,
   ...problems,
   ...reasons,
   ...signIn,
+  ...library,
   ...orders,
   ...copiers,
   ...meters,

@@ -10,10 +10,12 @@ import { firstRun } from "#features/first-run/words.fr.ts";
 import { words as integrations } from "#features/integrations/words.fr.ts";
 import { words as jobs } from "#features/jobs/words.fr.ts";
 import { leases } from "#features/leases/words.fr.ts";
+import { library } from "#features/library/words.fr.ts";
 import { words as importedLists } from "#features/lists/words.fr.ts";
 import { meters } from "#features/meters/words.fr.ts";
 import { words as network } from "#features/network/words.fr.ts";
 import { words as notifications } from "#features/notifications/words.fr.ts";
+import { papers } from "#features/papers/words.fr.ts";
 import { payments } from "#features/payments/words.fr.ts";
 import { words as people } from "#features/people/words.fr.ts";
 import { orders } from "#features/print-room/words.fr.ts";
@@ -23,6 +25,7 @@ import { privacy } from "#features/privacy/words.fr.ts";
 import { recordings } from "#features/recordings/words.fr.ts";
 import { words as reports } from "#features/reports/words.fr.ts";
 import { scans } from "#features/scans/words.fr.ts";
+import { scim } from "#features/scim/words.fr.ts";
 import { words as settingPages } from "#features/settings/words.fr.ts";
 import { signIn } from "#features/sign-in/words.fr.ts";
 import { words as terminals } from "#features/terminals/words.fr.ts";
@@ -67,6 +70,7 @@ export const fr: Translation<Words> = {
   ...find,
   ...importedLists,
   ...directories,
+  ...scim,
   ...terminals,
   ...labels,
   ...credit,
@@ -80,9 +84,11 @@ export const fr: Translation<Words> = {
   ...portal,
   ...printServers,
   ...privacy,
+  ...papers,
   ...problems,
   ...reasons,
   ...signIn,
+  ...library,
   ...orders,
   ...copiers,
   ...meters,

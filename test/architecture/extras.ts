@@ -1,7 +1,15 @@
 // Names the extras, and the lists through which they enter (docs/architecture.md, "Core and extras").
 
 /** Each name is that of the extra's folders. */
-export const extras: readonly string[] = ["leases", "meters"];
+export const extras: readonly string[] = [
+  "leases",
+  "library",
+  "meters",
+  "papers",
+  "print-servers",
+  "recordings",
+  "scim",
+];
 
 /** The folders in which an extra may have a folder of its name. */
 export const extraHomes = ["daemon/features", "daemon/demo", "webui/admin", "webui/portal", "webui/kiosk"];
@@ -16,6 +24,7 @@ export const daemonLists = [
   "daemon/domain/code-list.ts",
   "daemon/state/storage/record-list.ts",
   "daemon/state/decide/command-list.ts",
+  "daemon/state/decide/people/erasure-list.ts",
   "daemon/state/queries/query-list.ts",
 ];
 

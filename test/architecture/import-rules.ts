@@ -17,7 +17,8 @@ const extraRuleFiles = "^daemon/features/([^/]+)/rules/";
 const extraStateFiles = "^daemon/features/([^/]+)/(decide/|queries/|records\\.ts$)";
 const extraCodeFiles = "^daemon/features/[^/]+/codes\\.ts$";
 const codeList = "^daemon/domain/code-list\\.ts$";
-const stateLists = "^daemon/state/(storage/record|decide/command|queries/query)-list\\.ts$";
+const stateLists =
+  "^daemon/state/(storage/record|decide/command|decide/people/erasure|queries/query)-list\\.ts$";
 
 /** These files are pure, and so is everything that they import. */
 const pureFiles = [

@@ -31,7 +31,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
     "features/scans/scan-setup.ts",
   ],
   "to every box, as data about people that opens no other system": [
-    "features/directories/scim/scim-records.ts",
+    "features/scim/scim-records.ts",
     ...Array<string>(5).fill("features/sign-in/providers/single-sign-on.ts"),
   ],
   "to this box's own files or settings, or to a browser": [

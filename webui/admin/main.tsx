@@ -11,6 +11,8 @@ import { SignedIn, sessionQuery } from "#shared/sign-in/session.tsx";
 import { SetupGate, setupQuery } from "./first-run/set-up.tsx";
 import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
+import { slotFillers } from "./pages.tsx";
+import { SlotFillersContext } from "./parts/frame/slots.tsx";
 import "./frame/look.css";
 import "#shared/layout/thumbs.css";
 
@@ -40,14 +42,16 @@ void renderApp(
       <SetupGate>
         <ConsoleSignIn>
           <ToastProvider>
-            <Switch>
-              <Route path="/admin/first-run/*?">
-                <SetupWizard />
-              </Route>
-              <Route>
-                <Console />
-              </Route>
-            </Switch>
+            <SlotFillersContext value={slotFillers}>
+              <Switch>
+                <Route path="/admin/first-run/*?">
+                  <SetupWizard />
+                </Route>
+                <Route>
+                  <Console />
+                </Route>
+              </Switch>
+            </SlotFillersContext>
           </ToastProvider>
         </ConsoleSignIn>
       </SetupGate>

@@ -22,10 +22,12 @@ import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
 import { leaseRecords, leaseSlots, leasesTab } from "./leases/pages.tsx";
+import { librarySlots } from "./library/pages.tsx";
 import { listPages } from "./lists/pages.tsx";
 import { meterSlots } from "./meters/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
+import { paperSlots } from "./papers/pages.tsx";
 import type { ConsolePage, FixLink, MenuKey, MenuTab, RecordPage } from "./parts/frame/console-page.ts";
 import type { SlotFillers } from "./parts/frame/slots.tsx";
 import type { Permission } from "./parts/permissions.tsx";
@@ -33,10 +35,13 @@ import { findSettingLink } from "./parts/settings/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords, sitePages, unitPages, visitorPages } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
+import { printServerSlots } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
+import { recordingSlots } from "./recordings/pages.tsx";
 import { closedMonthPages, reportRecords, reportsTab } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
+import { scimSlots } from "./scim/pages.tsx";
 import { advancedPages, establishmentPages, securityPages } from "./settings/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
 import { closingPages, tillPages } from "./tills/pages.tsx";
@@ -134,7 +139,15 @@ export const recordPages: readonly RecordPage[] = [
   ...reportRecords,
 ];
 
-export const slotFillers: readonly SlotFillers[] = [leaseSlots, meterSlots];
+export const slotFillers: readonly SlotFillers[] = [
+  leaseSlots,
+  meterSlots,
+  recordingSlots,
+  printServerSlots,
+  scimSlots,
+  librarySlots,
+  paperSlots,
+];
 
 type HasPermission = (permission: Permission) => boolean;
 

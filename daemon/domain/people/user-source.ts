@@ -1,9 +1,8 @@
 // User sources are the LDAP directories, clouds and list files from which users are synchronised regularly. This
 // module describes the sources and their synchronisation runs.
-import type { BoxId, SourceName } from "../ids.ts";
+import type { BoxId, SourceName, UserId } from "../ids.ts";
 import { hourMs } from "../time-units.ts";
 import type { PersonProfile } from "./person-fields.ts";
-import type { ScimToken } from "./scim.ts";
 import type { User } from "./user.ts";
 
 export interface Source {
@@ -111,3 +110,14 @@ export interface RunCounts {
  * field is empty in the source. An absent field is one that the source does not manage.
  */
 export type SyncedFields = PersonProfile & Partial<Pick<User, "name" | "limited" | "endsAt" | "listKeys">>;
+
+export interface ScimToken {
+  /** Hash of the token, which is shown once and never kept. */
+  readonly hash: string;
+  readonly createdAt: number;
+  /** Whose rights its requests have: a person's, an API key's, or those of the box's token or socket. */
+  readonly maker:
+    | { readonly user: UserId }
+    | { readonly key: string; readonly hash: string }
+    | { readonly program: string };
+}

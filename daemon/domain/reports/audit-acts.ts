@@ -66,8 +66,6 @@ export const auditActs = {
   "source added": { thing: "people" },
   "source changed": { thing: "people" },
   "source removed": { thing: "people" },
-  "scim token made": { thing: "access" },
-  "scim token ended": { thing: "access" },
   "people read": { thing: "people" },
   "box claimed": { thing: "access", person: "subject" },
   "signed in": { thing: "access", person: "subject", detail: "text" },

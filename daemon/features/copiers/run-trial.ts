@@ -36,14 +36,14 @@ export async function runTrial(
     .trial(async (meter) => {
       // The operator is already on the way to the copier, so the trial does not wait for this reading.
       const host = copier.interface === "counters" ? toOwnHost(copier.address) : "";
-      const watched = core.trialLog.begin(copier.address, { host });
+      const watched = core.trialLog?.begin(copier.address, { host });
       const found = await runCopierTrial(meter, { part, made, clock: core.clock, signal }).catch(
         (error: unknown) => {
-          watched.end({ part, made, failure: signal.aborted ? "given-up" : "counters-unread" });
+          watched?.end({ part, made, failure: signal.aborted ? "given-up" : "counters-unread" });
           throw error;
         },
       );
-      watched.end({
+      watched?.end({
         part,
         made,
         ...(isRefusal(found) ? { failure: found.refused } : { counted: found?.counted ?? 0 }),

@@ -69,7 +69,7 @@ import {
   checkSnmpSecrets,
   checkUnexplainedPages,
 } from "./findings/printing.ts";
-import { checkLibrary, checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
+import { checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
 import { checkExposedSecrets, checkSharedSettings, checkZone } from "./findings/settings.ts";
 import { checkLostSecrets, checkTakeovers } from "./findings/takeover.ts";
 import { checkLastUpdate, checkRollout } from "./findings/updates.ts";
@@ -122,7 +122,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkSnmpSecrets(context),
     () => checkExposedSecrets(context),
     () => checkPayments(context),
-    () => checkLibrary(context, language),
+    () => context.libraryService?.check?.(language) ?? [],
     () => checkUnclaimedScans(context),
     () => checkCopiers(context),
     () => checkDevices(status, language),

@@ -29,6 +29,14 @@ export { isGrave } from "./gravity.ts";
 export { handlers } from "./handlers.ts";
 export { createProbes } from "./probes.ts";
 export type { DiagnosisService } from "./service.ts";
+export {
+  fail,
+  pass,
+  type ServiceEntry,
+  type ServiceFact,
+  type TestOutcome,
+  type TrialCard,
+} from "./services/service-entry.ts";
 
 interface DiagnosisNeeds
   extends Pick<
@@ -46,6 +54,7 @@ interface DiagnosisNeeds
     | "isHttpsReachable"
     | "sources"
     | "scans"
+    | "libraryService"
     | "moneyMoved"
     | "extraTabs"
   > {

@@ -12,7 +12,7 @@ import type { PaymentsService } from "#features/payments/index.ts";
 import type { PeopleService } from "#features/people/index.ts";
 import type { PrintersService } from "#features/printers/index.ts";
 import type { ScansService } from "#features/scans/index.ts";
-import type { SessionService, SignInService } from "#features/sign-in/index.ts";
+import type { SessionService } from "#features/sign-in/index.ts";
 import type { TerminalsService } from "#features/terminals/index.ts";
 import type { UpdatesService } from "#features/updates/index.ts";
 import type { BoxLog } from "#runtime/logs/box-log.ts";
@@ -20,6 +20,7 @@ import type { RecentResults } from "#runtime/recent-results.ts";
 import type { FindingFacts } from "./findings/finding.ts";
 import type { OtherBoxes } from "./other-boxes.ts";
 import type { FindingView } from "./routes/status.ts";
+import type { ServiceEntry } from "./services/service-entry.ts";
 import type { TestResults } from "./services/test-results.ts";
 import type { BoxStatus } from "./status.ts";
 
@@ -35,11 +36,12 @@ export interface DiagnosisService
     Pick<CopiersService, "copiers" | "panels">,
     Pick<TerminalsService, "terminals">,
     UpdatesService,
-    Pick<SignInService, "library">,
     Pick<StartupCore, "guard">,
     Pick<DirectoriesService, "sources">,
     ScansService,
     Pick<BackupService, "restores" | "nightlyBackups"> {
+  /** The card and the test of the library system, which the extra `library` supplies. */
+  readonly libraryService?: ServiceEntry<Core>;
   readonly testResults: TestResults;
   readonly status: () => BoxStatus | Promise<BoxStatus>;
   /** The log files in the data directory. */

@@ -14,13 +14,13 @@ import { readingOptions } from "#features/lists/cli.ts";
 import { mentionUnaskedActivities } from "#features/people/cli.ts";
 import { cloudVerbs } from "./cli/cloud-sources.ts";
 import { addDirectoryVerb } from "./cli/ldap-sources.ts";
-import { scimVerb } from "./cli/scim-sources.ts";
 import type { SourceView } from "./routes/sources.ts";
+
+export { findSource, mappingOptions } from "./cli/cloud-sources.ts";
 
 export const sourceCommands = noun({ name: "sources", alias: "directory", help: "cli.help.source" }, [
   addDirectoryVerb,
   ...cloudVerbs,
-  scimVerb,
   command("list", {
     help: "cli.help.source.list",
     route: "GET /api/v1/sources",

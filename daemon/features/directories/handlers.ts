@@ -5,8 +5,6 @@ import { directoryPresets } from "#domain/people/person-fields.ts";
 import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import type { routes } from "./routes.ts";
-import { scimAttributes } from "./scim/scim-settings.ts";
-import { createScimToken, samplePushed } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { saveSource, tryDirectory } from "./source-setup.ts";
 import {
@@ -20,27 +18,11 @@ import {
 import { cloudAttributes, cloudPresets } from "./sources/clouds/cloud-settings.ts";
 import { presetValues } from "./sources/ldap-settings.ts";
 import { measureListedCredit, measureUploadedList } from "./sources/listed-credit.ts";
+import { scimAttributes } from "./sources/scim-settings.ts";
 import { isSourceProblem } from "./sources/source-problem.ts";
 import { runUploadedList } from "./sources/uploaded-list.ts";
 
 export const handlers: Handlers<typeof routes, DirectoriesContext> = {
-  // The token of a SCIM source, and what it has received.
-
-  "POST /api/v1/sources/{source}/token": (context, { params, by }) =>
-    createScimToken(context, params.source, by),
-
-  "DELETE /api/v1/sources/{source}/token": ({ accounting }, { params, by }) =>
-    accounting.execute({ name: "set-scim-token", by, source: params.source }),
-
-  "POST /api/v1/sources/{source}/sample": async (context, { params, body, language }) => {
-    const sample = await samplePushed(context, params.source, body.scim);
-    if (isRefusal(sample)) return sample;
-    const people = sample.people.map((each) => toTrialPerson(language, each));
-    return { people, attributes: [...sample.attributes], unused: [...sample.unused] };
-  },
-
-  // User sources: the LDAP directories and list files from which users are synchronised.
-
   "GET /api/v1/sources": (context, { language }) => ({
     sources: context.accounting
       .query({ name: "sources" })

@@ -3,29 +3,41 @@
 import { join } from "node:path";
 import type { StartupCore } from "#core.ts";
 import type { StartedLists } from "#features/lists/index.ts";
-import { ScimUpkeep } from "./scim/scim-upkeep.ts";
 import type { DirectoriesService } from "./service.ts";
 import { SourceRuns } from "./sources/sync-runner.ts";
 
 export { listEndingSecrets } from "./cloud-findings.ts";
 export { handlers } from "./handlers.ts";
 export { createPasswordDirectories } from "./ldap-password-check.ts";
-export { eraseFromPushed } from "./scim/scim-erasure.ts";
-export { listPushedAbout } from "./scim/scim-reader.ts";
-export { addScimServer } from "./scim/scim-server.ts";
-export type { DirectoriesService } from "./service.ts";
+export type { DirectoriesService, PushedSources } from "./service.ts";
 export { listSourceAddresses, trySavedSource } from "./source-setup.ts";
-export { describeSourceProblem } from "./source-view.ts";
+export { describeSourceProblem, toTrialPerson } from "./source-view.ts";
+export { LoginAssigner } from "./sources/clouds/cloud-logins.ts";
+export { type Attributes, createMapper, listAccountAttributes } from "./sources/clouds/cloud-mapping.ts";
+export { isPseudoAttribute, splitAttributes } from "./sources/clouds/cloud-settings.ts";
+export type { ReadEnd, ReadPage } from "./sources/ldap-reader.ts";
+export { type MappedField, mappedFields } from "./sources/ldap-settings.ts";
 export { deriveUserId } from "./sources/person-id.ts";
+export {
+  fullName,
+  type ScimOptions,
+  scimAttributes,
+  scimOptions,
+  windowsUserName,
+} from "./sources/scim-settings.ts";
+export { type CheckedPerson, checkPerson, type FoundPerson } from "./sources/source-person.ts";
+export type { SourceProblem } from "./sources/source-problem.ts";
+export type { KnownPerson } from "./sources/sync-plan.ts";
 
-interface DirectoriesNeeds extends Pick<DirectoriesService, "certificates" | "addresses"> {
+interface DirectoriesNeeds extends Pick<DirectoriesService, "certificates" | "addresses" | "pushedSources"> {
   readonly lists: StartedLists;
 }
 
-export function start(core: StartupCore, { lists, ...network }: DirectoriesNeeds): DirectoriesService {
+export function start(core: StartupCore, { lists, ...others }: DirectoriesNeeds): DirectoriesService {
   const { data, config, log, shutdown } = core;
   const sources = new SourceRuns({
     ...core,
+    ...others,
     pins: lists.pins,
     findBooking: lists.findBooking,
     log: log.child("sources"),
@@ -34,11 +46,5 @@ export function start(core: StartupCore, { lists, ...network }: DirectoriesNeeds
     language: () => config.language,
   });
   shutdown.add("sources", sources.start());
-  const pushes = new ScimUpkeep({ ...core, sources, log: log.child("sources") });
-  shutdown.add("SCIM", pushes.start());
-  return {
-    ...network,
-    pushes,
-    sources,
-  };
+  return { ...others, sources };
 }

@@ -1,5 +1,3 @@
 // All routes of directories.
-import { scimRoutes } from "./routes/scim.ts";
-import { sourceRoutes } from "./routes/sources.ts";
-
-export const routes = { ...scimRoutes, ...sourceRoutes };
+export { params, sourceRoutes as routes, trialPerson } from "./routes/sources.ts";
+export { scimOptions } from "./sources/scim-settings.ts";

@@ -9,7 +9,6 @@ import type { UnusedParts } from "#runtime/sheets/unused.ts";
 import { type Language, say } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
-import { buildScimView } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { affiliationTitle, isSupann } from "./sources/affiliations.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
@@ -44,7 +43,7 @@ export function buildSourceView(context: DirectoriesContext, source: Source, lan
     ...defined({ title }),
     ...(directory ? { directory } : {}),
     ...(cloud ? { cloud } : {}),
-    ...(kind === "scim" ? buildScimView(context, source) : {}),
+    ...(kind === "scim" ? context.pushedSources?.describe(context, source) : {}),
     ...(list ? { list } : {}),
     ...(run ? { run: buildRunView(context, run, language) } : {}),
   };

@@ -1,6 +1,5 @@
 // All English texts of directories.
 import { clouds } from "./words/clouds.en.ts";
-import { scim } from "./words/scim.en.ts";
 import { sources } from "./words/sources.en.ts";
 
-export const words = { ...clouds, ...scim, ...sources };
+export const words = { ...clouds, ...sources };

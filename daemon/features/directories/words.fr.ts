@@ -1,6 +1,5 @@
 // Tous les textes français des annuaires.
 import { clouds } from "./words/clouds.fr.ts";
-import { scim } from "./words/scim.fr.ts";
 import { sources } from "./words/sources.fr.ts";
 
-export const words = { ...clouds, ...scim, ...sources };
+export const words = { ...clouds, ...sources };

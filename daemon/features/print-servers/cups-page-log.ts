@@ -1,6 +1,6 @@
 // Parses CUPS's page_log, as written by `cupsdLogPage`. CUPS quotes nothing, so user, billing code, title and
 // paper may contain spaces, be empty, or be "-".
-import { maxEarlierLines } from "#domain/jobs/charges/counted-print.ts";
+
 import { sumBy } from "#domain/sum.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { inTurns } from "#runtime/event-loop.ts";
@@ -12,6 +12,7 @@ import {
   type SkippedLine,
   skipLine,
 } from "./logged-print.ts";
+import { maxEarlierLines } from "./rules/counted-print.ts";
 
 /** CUPS truncates lines at 2048 bytes; this leaves room for a syslog header. */
 const maxLineLength = 4096;

@@ -1,9 +1,11 @@
 // The API handlers of the print-servers feature.
+
 import { badInput, refuse } from "#domain/refusal.ts";
 import { findOwnAuthority } from "#features/printers/index.ts";
 import type { Handlers } from "#http/handler.ts";
 import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "./cheaper-printer-offers.ts";
+import { inspectTrialPage } from "./driver-trial.ts";
 import { buildLinuxCountingScript } from "./linux-script.ts";
 import { countLog } from "./print-log-import.ts";
 import { readPrintLog } from "./print-log-parser.ts";
@@ -30,6 +32,9 @@ export const handlers: Handlers<typeof routes, PrintServersContext> = {
     await withdrawOffer(context, params.job);
     return { state: offerStateOf(context, params.job) };
   },
+
+  "POST /api/v1/print-servers/driver-trials": ({ inspect }, { document }) =>
+    inspectTrialPage(inspect, document),
 
   // Read the queue lists and print logs of other print servers, and generate scripts for them.
 

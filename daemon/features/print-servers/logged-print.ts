@@ -1,5 +1,5 @@
 // The result types of parsing a print log: the printed documents and the skipped lines.
-import type { SkipReason } from "#domain/jobs/charges/counted-print.ts";
+import type { SkipReason } from "./rules/counted-print.ts";
 
 /** A line of the log, for showing to whoever uploaded it. */
 export interface LogLine {

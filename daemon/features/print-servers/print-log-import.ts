@@ -2,14 +2,6 @@
 // were not counted.
 import { createHash } from "node:crypto";
 import type { JobId, PrinterName } from "#domain/ids.ts";
-import {
-  type CountedPrint,
-  maxAheadMs,
-  maxCountedAgeMs,
-  maxCountedPerCommand,
-  type SkipReason,
-  skipReasons,
-} from "#domain/jobs/charges/counted-print.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { suggestUnusedName } from "#domain/unused-name.ts";
@@ -18,6 +10,14 @@ import { inTurns } from "#runtime/event-loop.ts";
 import { type Language, say } from "#words/index.ts";
 import { type LoggedPrint, type PrintLog, type SkippedLine, skipLine } from "./logged-print.ts";
 import type { PrintLogAnswer } from "./routes/print-servers.ts";
+import {
+  type CountedPrint,
+  maxAheadMs,
+  maxCountedAgeMs,
+  maxCountedPerCommand,
+  type SkipReason,
+  skipReasons,
+} from "./rules/counted-print.ts";
 import type { PrintServersContext } from "./service.ts";
 
 /** Maximum number of skipped lines quoted in the response for each reason. */

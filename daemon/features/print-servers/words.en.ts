@@ -140,4 +140,9 @@ export const printServers = {
   "detail.too-many-printers": "the log names more than 2,000 printers. Send it in parts",
   "detail.too-many-queues": "the list is too long: 5,000 queues at most. Save it in parts",
   "detail.no-print-server": "it lists no printers with their ports",
+  "print-server.redirected.raw": "Prints through the box, which changes no byte",
+  "print-server.redirected.original": "Prints through the box, with its driver's options",
+  "print-server.why.not-counted": "Unchanged: the box can't count its driver's trial page",
+  "print-server.why.stores": "Unchanged: its driver stores jobs in the printer, where reprints would be free",
+  "print-server.why.extra-pages": "Unchanged: its driver has the printer add pages that the box can't count",
 } as const;

@@ -148,4 +148,11 @@ export const printServers: Translation<typeof english> = {
   "detail.too-many-queues":
     "la liste est trop longue : 5 000 files au plus. Enregistrez-la en plusieurs parties",
   "detail.no-print-server": "elle ne contient pas d'imprimantes avec leurs ports",
+  "print-server.redirected.raw": "Passe par le boîtier, qui ne change aucun octet",
+  "print-server.redirected.original": "Passe par le boîtier, avec les options de son pilote",
+  "print-server.why.not-counted": "Inchangée : le boîtier ne sait pas compter la page d'essai de son pilote",
+  "print-server.why.stores":
+    "Inchangée : son pilote stocke les documents dans l'imprimante, où les réimprimer serait gratuit",
+  "print-server.why.extra-pages":
+    "Inchangée : son pilote fait ajouter des pages que le boîtier ne sait pas compter",
 };

@@ -7,7 +7,6 @@ import { mapInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/say.ts";
 import { addPersonalAddress, describeMyAddresses, listQueueAddresses } from "./addresses.ts";
 import { probeAddress, searchPrinters, suggestNames } from "./discovery.ts";
-import { inspectTrialPage } from "./driver-trial.ts";
 import { buildDeploymentScripts } from "./installers.ts";
 import { markMovedPrinters } from "./moved-printers.ts";
 import { listOverruns } from "./overruns.ts";
@@ -33,11 +32,7 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
   "POST /api/v1/discovery/printers": (context, { body, language }) =>
     probeAddress(context, body.address, language),
 
-  // Printer manufacturers' drivers: inspect a test document that a driver produced, and list and clear
-  // overruns (jobs that printed more than was reserved for them).
-
-  "POST /api/v1/print-servers/driver-trials": ({ inspect }, { document }) =>
-    inspectTrialPage(inspect, document),
+  // List and clear overruns: drivers' files that printed more than was reserved for them.
 
   "GET /api/v1/overruns": (context) => ({ overruns: listOverruns(context) }),
 

@@ -3,8 +3,8 @@
 import type { StartupCore } from "#core.ts";
 import type { Certificates } from "#features/network/index.ts";
 import { createDiscovery } from "#printing/printers/discovery/index.ts";
-import { TrialLog } from "#printing/printers/recording/trial-log.ts";
 import { deriveSnmpUser } from "#printing/printers/snmp/user.ts";
+import type { TrialWatcher } from "#printing/printers/trial-watcher.ts";
 import type { Printing } from "#printing/start.ts";
 import { type Addresses, portOf } from "#runtime/network/addresses.ts";
 import { announcedEndpoint, type ListenAddresses } from "#settings/listen-addresses.ts";
@@ -31,10 +31,10 @@ interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
   readonly listen: ListenAddresses;
   /** The addresses of the listeners, filled in as each of them starts. */
   readonly listening: Readonly<Addresses>;
+  readonly trialLog?: TrialWatcher;
 }
 
 export interface StartedPrinters extends PrintersService {
-  readonly trialLog: TrialLog;
   /** Announces the box and its queues by DNS-SD. To be called once all listeners are open. */
   announce(): Promise<void>;
 }
@@ -48,13 +48,10 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
     addresses: listening,
     publicName: () => certificates.publicName,
   });
-  const trialLog = new TrialLog(core);
-  shutdown.add("trials of devices", () => trialLog.close());
   return {
-    trialLog,
     certificates,
     addresses,
-    printers: createPrinterAccess(core, printing, trialLog),
+    printers: createPrinterAccess(core, printing, needs.trialLog),
     discovery: createDiscovery({
       clock,
       random,
@@ -64,7 +61,6 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
       ...(config.snmp.user === "" ? {} : { user: deriveSnmpUser(config.snmp) }),
       log: log.child("discovery"),
     }),
-    inspect: printing.inspect,
     zoneOfQueues: queues.zone,
     checkZone: queues.check,
     async announce() {

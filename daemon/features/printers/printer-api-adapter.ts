@@ -16,7 +16,7 @@ import {
 import type { PageCounts } from "#printing/printers/hourly-counter-log.ts";
 import { findOtherOpenPorts, type OpenPort } from "#printing/printers/open-ports.ts";
 import type { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
-import type { TrialLog } from "#printing/printers/recording/trial-log.ts";
+import type { TrialWatcher } from "#printing/printers/trial-watcher.ts";
 import type { Printing } from "#printing/start.ts";
 import { checkFolderAddress } from "#runtime/outgoing/address-guard.ts";
 import { isReachable, type ListenAddresses } from "#settings/listen-addresses.ts";
@@ -93,7 +93,7 @@ export const chooseSearchInterfaces = ({
 export function createPrinterAccess(
   { data, clock, random, log }: Core,
   printing: Printing,
-  trialLog: TrialLog,
+  trialLog?: TrialWatcher,
 ): Printers {
   const { monitor, delivery, pages, follow } = printing;
   return {

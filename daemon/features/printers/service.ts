@@ -2,14 +2,11 @@
 
 import type { Core } from "#core.ts";
 import type { NetworkService, ZoneFinding } from "#features/network/index.ts";
-import type { Inspection } from "#printing/documents/inspect/inspector-pool.ts";
 import type { Discovery, Printers } from "./printer-api-adapter.ts";
 
 export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly printers: Printers;
   readonly discovery: Discovery;
-  /** Counts the pages of a document. */
-  readonly inspect: Inspection["inspect"];
   /** Returns the DNS zone records with which clients on other networks find the queues. */
   readonly zoneOfQueues: () => string;
   /** Compares the expected zone records with the answers of the site's name server. */

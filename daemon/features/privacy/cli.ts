@@ -12,7 +12,7 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { retentionKinds } from "#domain/people/personal-data-retention.ts";
-import type { PrivacyView } from "./routes/privacy.ts";
+import type { PrivacyView } from "./routes.ts";
 
 export const privacyCommands = noun("privacy", [
   command("show", { route: "GET /api/v1/privacy", show: formatSettings }),
@@ -28,13 +28,6 @@ export const privacyCommands = noun("privacy", [
       return { value: { login, file }, lines: say("cli.privacy.exported", { login, file }) };
     },
   }),
-  command("paper <paper> <file>", {
-    options: { paper: choice(["accessibility", "privacy-register"]) },
-    async run({ client }, { paper, file }) {
-      await writeNewFile(file, client.rawLines("GET /api/v1/papers/{paper}", { params: { paper } }));
-      return { value: { paper, file }, lines: file };
-    },
-  }),
   command("erase <login>", {
     options: { yes: flag("cli.option.yes") },
     route: "DELETE /api/v1/users/{login}/data",
@@ -47,7 +40,7 @@ export const privacyCommands = noun("privacy", [
 ]);
 
 /** Writes the lines to a new file. Fails if the file exists. */
-async function writeNewFile(file: string, response: AsyncIterable<string>): Promise<void> {
+export async function writeNewFile(file: string, response: AsyncIterable<string>): Promise<void> {
   const lines: string[] = [];
   for await (const line of response) lines.push(line);
   await writeFile(file, `${lines.join("\n")}\n`, { mode: 0o600, flag: "wx" }).catch(

@@ -3,41 +3,11 @@ import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { withCurrentOrFormerUser } from "#http/find-user.ts";
 import type { FileAnswer, Handlers } from "#http/handler.ts";
-import { toFileName } from "#words/file-name.ts";
-import { say } from "#words/index.ts";
 import { checkErasure } from "./erasure-check.ts";
-import { buildAccessibilityStatement, buildCommonFacts, collectRegisterFacts } from "./papers/facts.ts";
-import { renderComplianceDocument } from "./papers/paper.ts";
-import { paperFile } from "./papers/paper-file.ts";
-import { buildPrivacyRegister } from "./papers/privacy-register.ts";
-import type { PrivacyView } from "./routes/privacy.ts";
-import type { routes } from "./routes.ts";
+import type { PrivacyView, routes } from "./routes.ts";
 import type { PrivacyContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrivacyContext> = {
-  // Serves the legal documents, as a page or as a PDF.
-
-  "GET /api/v1/papers/{paper}": async (context, { params: { paper: name }, query, language }) => {
-    const paper =
-      name === "accessibility"
-        ? await buildAccessibilityStatement(context)
-        : buildPrivacyRegister(collectRegisterFacts(context));
-    if (query.as === "pdf")
-      return {
-        name: `${toFileName(say(language, `papers.${name}`))}.pdf`,
-        type: "application/pdf",
-        body: await paperFile({ paper, day: buildCommonFacts(context).day }),
-      };
-    return {
-      name: `${name}.html`,
-      type: "text/html; charset=utf-8",
-      body: Buffer.from(renderComplianceDocument(paper)),
-      isShown: true,
-    };
-  },
-
-  // Personal data: retention periods, export and erasure.
-
   "GET /api/v1/privacy": (context) => buildPrivacyView(context),
 
   "PATCH /api/v1/privacy": async (context, { body, by }) => {

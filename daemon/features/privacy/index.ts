@@ -1,5 +1,4 @@
-// Personal data: deletion after the retention period, export and erasure of a person, and the legal
-// documents.
+// Personal data: deletion after the retention period, and export and erasure of a person.
 
 import type { ErasedPeople } from "#books/index.ts";
 import type { OpenLedger } from "#books/ledger-reader.ts";
@@ -7,7 +6,7 @@ import type { Engine } from "#boxes/engine.ts";
 import type { EngineAccess } from "#boxes/offline-adapter.ts";
 import type { StartupCore } from "#core.ts";
 import type { LoginKeeper } from "#domain/people/erasure.ts";
-import { eraseFromPushed, listPushedAbout } from "#features/directories/index.ts";
+import type { User } from "#domain/people/user.ts";
 import { describeChange } from "#features/reports/index.ts";
 import type { ScansService } from "#features/scans/index.ts";
 import { eraseFromSettings, eraseFromTestResults } from "./erased-files.ts";
@@ -15,6 +14,7 @@ import { eraseFromHeldRequests, eraseFromMails } from "./erased-in-queues.ts";
 import { createRecordEraser } from "./erased-in-records.ts";
 import { repeatErasures } from "./erasing.ts";
 import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./expired-data-cleanup.ts";
+import type { PersonData } from "./personal-data-export.ts";
 import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
 
@@ -23,9 +23,7 @@ export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } f
 export { handlers } from "./handlers.ts";
 export type { PrivacyService } from "./service.ts";
 
-interface PrivacyNeeds
-  extends Pick<PrivacyService, "certificates" | "addresses">,
-    Pick<PrivacyUpkeepParts, "logFiles" | "forgetPasswords" | "isClockRight"> {
+interface PrivacyNeeds extends Pick<PrivacyUpkeepParts, "logFiles" | "forgetPasswords" | "isClockRight"> {
   readonly ledger: OpenLedger;
   readonly engine: Engine;
   /**
@@ -36,6 +34,11 @@ interface PrivacyNeeds
   readonly scans: ScansService["scans"];
   readonly loginKeepers: readonly LoginKeeper[];
   readonly eraseFromLists: (erased: ErasedPeople) => Promise<void>;
+  /** What the extra `scim` has been sent about people. */
+  readonly pushedData?: {
+    readonly erase: PrivacyUpkeepParts["forgetInPushes"];
+    readonly listAbout: (user: User) => PersonData["pushed"];
+  };
 }
 
 /**
@@ -47,7 +50,7 @@ export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchU
 }
 
 export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<PrivacyService> {
-  const { ledger, engine, offline, scans, certificates, addresses } = needs;
+  const { ledger, engine, offline, scans } = needs;
   const upkeep = startPrivacyUpkeep({
     ...core,
     ...needs,
@@ -70,7 +73,7 @@ export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<Pri
         await keeper.forgetLogins((login, at = undatedAt) => erased.isLogin(login, at));
       await needs.eraseFromLists(erased);
     },
-    forgetInPushes: () => eraseFromPushed(core),
+    forgetInPushes: async () => needs.pushedData?.erase(),
     rewriteState: () => engine.rewrite(),
     forgetJournal: async (before) => offline?.forget(before),
   });
@@ -84,9 +87,9 @@ export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<Pri
       const { sentence, details } = describeChange(core, row, language);
       return [sentence, ...details].join(" · ");
     },
-    pushedAbout: (user) => listPushedAbout(core, user),
+    pushedAbout: (user) => needs.pushedData?.listAbout(user) ?? [],
     scannerSignInsOf: (user) => scans.evidence.signInsOf(user),
     scansOf: async (user) => [...(await scans.personal.list(user)).scans, ...scans.mailed.partsOf(user)],
   });
-  return { privacy, certificates, addresses };
+  return { privacy };
 }

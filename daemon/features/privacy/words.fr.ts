@@ -95,16 +95,8 @@ export const privacy: Translation<typeof english> = {
   "cli.help.privacy.show": "Afficher la durée de conservation de chaque type de données",
   "cli.help.privacy.keep": "Fixer le nombre de jours de conservation d'un type de données",
   "cli.help.privacy.export": "Écrire dans un fichier tout ce qui est connu d'une personne",
-  "cli.help.privacy.paper":
-    "Écrire une page à présenter : la déclaration d'accessibilité ou la fiche du registre",
   "cli.help.privacy.erase": "Effacer définitivement une personne ; ses totaux restent",
   "cli.option.yes": "Effacer sans demander",
   "cli.usage.erase": "C'est irréversible. Ajoutez --yes pour effacer {login}.",
   "cli.privacy.exported": "Données de {login} écrites dans {file}.",
-  "papers.title": "Documents à présenter",
-  "papers.hint": "Établis d'après vos réglages. Ouvrez-en un pour le compléter et l'imprimer.",
-  "papers.pdf": "PDF",
-  "papers.pdf.of": "PDF : {paper}",
-  "papers.accessibility": "Déclaration d'accessibilité",
-  "papers.privacy-register": "Fiche de registre et modèle d'analyse d'impact",
 };

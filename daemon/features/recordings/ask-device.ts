@@ -4,7 +4,6 @@ import type { StartupCore } from "#core.ts";
 import { type Printer, protocolOf } from "#domain/printers/printing.ts";
 import type { StartedScans } from "#features/scans/index.ts";
 import type { RawAnswers } from "#printing/printers/drivers/driver-interface.ts";
-import { walkDevice } from "#printing/printers/recording/snmp-walk.ts";
 import { decodeText, mibColumns } from "#printing/printers/snmp/mib.ts";
 import type { Printing } from "#printing/start.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -14,6 +13,7 @@ import { keepIppAttributes } from "./kept-ipp.ts";
 import { keepPjl } from "./kept-pjl.ts";
 import { keepSnmp } from "./kept-snmp.ts";
 import { hostOf, type Machine } from "./machine.ts";
+import { walkDevice } from "./snmp-walk.ts";
 import { TextFilter } from "./text-filter.ts";
 
 export interface AskingParts extends StartupCore, Pick<StartedScans, "openScanner"> {

@@ -1,7 +1,7 @@
 // The file in which a site records a device: JSON with one answer a line, so that a person can read it through.
 import { z } from "zod";
 import { copierInterfaces } from "#domain/printers/copier.ts";
-import { loggedTrial } from "#printing/printers/recording/trial-log.ts";
+import { loggedTrial } from "./trial-log.ts";
 
 const ippScalar = z.union([
   z.null(),

@@ -1,9 +1,10 @@
 // Chooses what a recording keeps of the values that a walk of an SNMP agent found. Pure.
-import type { SnmpWalk } from "#printing/printers/recording/snmp-walk.ts";
+
 import { brotherMaintenanceOid } from "#printing/printers/snmp/brother.ts";
 import { enterprisesOid } from "#printing/printers/snmp/makers/maker-interface.ts";
 import { decodeText, mibColumns } from "#printing/printers/snmp/mib.ts";
 import type { DeviceAnswers } from "./file-format.ts";
+import type { SnmpWalk } from "./snmp-walk.ts";
 import type { TextFilter } from "./text-filter.ts";
 
 type KeptValues = NonNullable<DeviceAnswers["snmp"]>;

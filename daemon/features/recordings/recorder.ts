@@ -5,10 +5,10 @@ import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { owningBoxOf } from "#printing/printers/drivers/registry.ts";
-import { loggedTrial, type TrialLog } from "#printing/printers/recording/trial-log.ts";
 import { type AskingParts, askDevice, askTimeoutMs } from "./ask-device.ts";
 import { type DeviceAnswers, deviceAnswers, type Recording } from "./file-format.ts";
 import { findNamed, type Machine, type MachineNames, machineNames } from "./machine.ts";
+import { loggedTrial, type TrialLog } from "./trial-log.ts";
 
 export interface RecorderParts extends AskingParts {
   readonly trialLog: Pick<TrialLog, "list">;

@@ -4,17 +4,13 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { ScanId, UserId } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import {
-  maxRecognizedBytes,
-  maxRecognizedPages,
-  type RecognitionFailure,
-} from "#domain/jobs/scans/scan-recognition.ts";
 import { minuteMs, secondMs } from "#domain/time-units.ts";
 import { estimateScanWork } from "#printing/documents/memory-needs.ts";
 import { memoryQueue } from "#runtime/memory-queue.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { NotRecognized } from "./recognition/protocol.ts";
 import type { RecognitionRequest, Recognizer } from "./recognition/recognition-process.ts";
+import { maxRecognizedBytes, maxRecognizedPages, type RecognitionFailure } from "./rules/scan-recognition.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scanPreferencesOf } from "./scanners.ts";
 

@@ -3,9 +3,7 @@
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "#domain/ids.ts";
 import { cutReasons, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
-import { scanDoubts } from "#domain/jobs/scans/scan-owner.ts";
 import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
-import { recognitionStates } from "#domain/jobs/scans/scan-recognition.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
 import {
@@ -20,6 +18,8 @@ import {
   version,
 } from "#http/schemas/shapes.ts";
 import { preferenceRoutes } from "./preference-routes.ts";
+import { scanDoubts } from "./rules/scan-owner.ts";
+import { recognitionStates } from "./rules/scan-recognition.ts";
 
 const target = z.enum(scanTargets);
 

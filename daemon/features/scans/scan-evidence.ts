@@ -5,11 +5,11 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { ScannerName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Scanner } from "#domain/jobs/scans/scan.ts";
-import { findScanOwner, type ScannerSession, type ScanVerdict } from "#domain/jobs/scans/scan-owner.ts";
 import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
 import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
 import { type BackgroundFile, ignoreMissing, writeBehind } from "#runtime/files.ts";
 import { sessionRetentionMs, type TerminalSessionLog } from "#terminals/terminal-session-log.ts";
+import { findScanOwner, type ScannerSession, type ScanVerdict } from "./rules/scan-owner.ts";
 import { findSignInBox, isCopierLocked, isUserGone, listScanners, listUsersAt } from "./scanners.ts";
 import { type DatedTexts, readStatedTime } from "./stated-time.ts";
 

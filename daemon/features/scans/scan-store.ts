@@ -8,8 +8,6 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, ScanId, ScannerName } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import type { CutReason, ScanProblem, ScanTarget } from "#domain/jobs/scans/scan.ts";
-import type { ScanVerdict } from "#domain/jobs/scans/scan-owner.ts";
-import type { RecognitionState, TextLayerFacts } from "#domain/jobs/scans/scan-recognition.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { destroyFile } from "#printing/spool/disk.ts";
@@ -21,6 +19,8 @@ import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
 import type { MailSplit } from "#runtime/mail/received/split-mails.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
+import type { ScanVerdict } from "./rules/scan-owner.ts";
+import type { RecognitionState, TextLayerFacts } from "./rules/scan-recognition.ts";
 import type { ScanClues } from "./scan-evidence.ts";
 
 export interface Scan extends Omit<ScanVerdict, "copyFor"> {

@@ -1,7 +1,8 @@
 // The rules for a scan that comes in several mails: which belong together, how many may wait, and for how long.
-import { makerOf } from "#domain/jobs/scans/scan-owner.ts";
+
 import { hourMs } from "#domain/time-units.ts";
 import type { MailSplit } from "#runtime/mail/received/split-mails.ts";
+import { makerOf } from "./rules/scan-owner.ts";
 import type { ScanPart, StoredPart } from "./scan-store.ts";
 
 /** The parts of one scan that have come, by their numbers. */

@@ -1,8 +1,9 @@
 // Reads the time that a scanner writes into a file, or else into its mail. One without a zone is in the site's.
-import type { StatedTime } from "#domain/jobs/scans/scan-owner.ts";
+
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { wallTimeOf } from "#runtime/days.ts";
+import type { StatedTime } from "./rules/scan-owner.ts";
 
 export interface DatedTexts {
   /** The start and the end of the file, in Latin-1. */

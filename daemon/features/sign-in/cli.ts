@@ -4,7 +4,6 @@ import { choice, command, flag, noun, text } from "#cli/declare.ts";
 import { promptLine, splitWords } from "#cli/input.ts";
 import { isUserLock, lockKinds } from "#domain/access/sign-in-lockout.ts";
 import { defined } from "#domain/defined.ts";
-import { libraryCommand } from "./cli/library.ts";
 
 const signInServiceCommands = noun("sign-in", [
   command("unlink <login>", {
@@ -78,7 +77,6 @@ async function readMetadataOptions(metadata: string | undefined, certificate: st
 
 export const signInCommands = [
   signInServiceCommands,
-  libraryCommand,
   command("sign-out <login>", { route: "DELETE /api/v1/users/{login}/browsers", done: "sessions.ended" }),
   noun("lock", [
     command("list", {

@@ -20,8 +20,8 @@ import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { addressGroupOf } from "#runtime/network/address-group.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
-import type { PatronPins } from "./library/patron-pins.ts";
 import { PasswordQueue, type QueueSource } from "./password-queue.ts";
+import type { PatronPins } from "./patron-pins.ts";
 import { isFirstPassword, isLinkOf, userOfLink } from "./slip-secrets.ts";
 
 export interface SignIn {

@@ -2,11 +2,10 @@
 
 import type { Engine } from "#boxes/engine.ts";
 import type { StartupCore } from "#core.ts";
+import { defined } from "#domain/defined.ts";
 import { createSignIn, type SignIn } from "./credential-check.ts";
 import { DirectoryPasswords } from "./directory-passwords.ts";
-import { LibrarySystem } from "./library/library-system.ts";
-import { createPatronPins } from "./library/patron-pins.ts";
-import { libraryAtVoters, serveLibrary } from "./library/remote-library.ts";
+import type { PatronPins, RememberedPins } from "./patron-pins.ts";
 import type { CloudAccountParts } from "./providers/cloud-accounts.ts";
 import { ProviderSignIn } from "./providers/single-sign-on.ts";
 import { RecentProofs } from "./recent-reauthentication.ts";
@@ -20,7 +19,7 @@ export type { SignIn } from "./credential-check.ts";
 export type { PasswordDirectories, PasswordVerdict } from "./directory-passwords.ts";
 export { handlers } from "./handlers.ts";
 export { rememberSignedInBrowser } from "./known-browsers.ts";
-export type { LibraryProblem, LibraryTrial, TrialCard } from "./library/library-system.ts";
+export type { PatronPins, RememberedPins } from "./patron-pins.ts";
 export { describeAdvice } from "./providers/advice.ts";
 export { isSafeAddress } from "./providers/protocol.ts";
 export { listProviderAddresses } from "./providers/provider-addresses.ts";
@@ -41,6 +40,7 @@ interface SignInNeeds
   /** Undefined if this box is not in a cluster. */
   readonly clustered: Engine["clustered"];
   readonly link: Engine["link"];
+  readonly createPatronPins?: (remembered: RememberedPins) => PatronPins;
 }
 
 export interface StartedSignIn extends SignInService {
@@ -52,18 +52,13 @@ export interface StartedSignIn extends SignInService {
 
 export async function start(
   core: StartupCore,
-  { directories, deriveUserId, clustered, link, certificates, addresses }: SignInNeeds,
+  { directories, deriveUserId, clustered, link, certificates, addresses, createPatronPins }: SignInNeeds,
 ): Promise<StartedSignIn> {
   const parts = { ...core, log: core.log.child("sign-in") };
   const passwords = await DirectoryPasswords.open({ ...parts, directories });
   const isCutOff = (): boolean => link().cutOffSince !== undefined;
-  const library =
-    clustered && !clustered.voter
-      ? libraryAtVoters(core, clustered, isCutOff)
-      : new LibrarySystem({ ...parts, deriveUserId });
-  if (clustered?.voter) serveLibrary(clustered.peers, library);
-  const patrons = createPatronPins(core.config, library, passwords);
-  const signIn = createSignIn({ ...parts, directories: passwords, patrons });
+  const patrons = createPatronPins?.(passwords);
+  const signIn = createSignIn({ ...parts, directories: passwords, ...defined({ patrons }) });
   const secondFactors = new SecondFactors(parts);
   const providers = new ProviderSignIn({ ...parts, deriveUserId });
   if (core.role !== "observer") core.shutdown.add("SAML metadata", providers.metadata.start());
@@ -84,7 +79,6 @@ export async function start(
     secondFactors,
     providers,
     recoverAccount,
-    library,
     voterSignIn: signInAtVoters(core.role === "observer" ? clustered : undefined, isCutOff),
     proofs: new RecentProofs(core.clock),
     signedInPeople: new SignedInPeople(core),

@@ -3,7 +3,6 @@
 import type { Core } from "#core.ts";
 import type { NetworkService } from "#features/network/index.ts";
 import type { SignIn } from "./credential-check.ts";
-import type { Library } from "./library/library-system.ts";
 import type { ProviderSignIn } from "./providers/single-sign-on.ts";
 import type { RecentProofs } from "./recent-reauthentication.ts";
 import type { RecoverAccount } from "./recovery-codes.ts";
@@ -18,7 +17,6 @@ export interface SignInService extends Pick<NetworkService, "certificates" | "ad
     ProviderSignIn,
     "begin" | "stateOf" | "check" | "entryOf" | "trialOf" | "endByProvider" | "signOutAddress" | "metadata"
   >;
-  readonly library: Pick<Library, "test" | "lastProblem">;
   readonly recoverAccount: RecoverAccount;
   readonly voterSignIn: VoterSignIn;
   readonly secondFactors: Pick<

@@ -26,8 +26,8 @@ import { trustWithoutPinning } from "./drivers/ipp/certificate-pinning.ts";
 import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb/usb.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
-import type { TrialLog } from "./recording/trial-log.ts";
 import { decryptSnmpUser, type SnmpUser } from "./snmp/user.ts";
+import type { TrialWatcher } from "./trial-watcher.ts";
 
 export interface PrinterCondition {
   readonly name: PrinterName;
@@ -245,7 +245,7 @@ export class PrinterMonitor {
   async calibrate(
     name: PrinterName,
     delivery: Pick<Delivery, "runExclusive">,
-    trialLog?: Pick<TrialLog, "begin">,
+    trialLog?: TrialWatcher,
   ): Promise<CountingProfile | Refusal> {
     const { clock, random } = this.#deps;
     const signal = clock.timeout(calibrationTimeoutMs);

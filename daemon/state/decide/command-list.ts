@@ -1,7 +1,13 @@
 // Lists the tables of all commands. A new command in an existing table needs no change here.
 
 import { type LeaseCommands, leaseCommands } from "#features/leases/decide/leases.ts";
+import { type PatronCommands, patronCommands } from "#features/library/decide/patrons.ts";
 import { type MeterCommands, meterCommands } from "#features/meters/decide/meters.ts";
+import {
+  type PrintServerCommands,
+  printServerCommands,
+} from "#features/print-servers/decide/counted-prints.ts";
+import { type ScimCommands, scimCommands } from "#features/scim/decide/scim.ts";
 import { type ApiKeyCommands, apiKeyCommands } from "./access/api-keys.ts";
 import { type ApprovalCommands, approvalCommands } from "./access/approvals.ts";
 import { type CredentialCommands, credentialCommands } from "./access/credentials.ts";
@@ -68,17 +74,14 @@ import { type VatCommands, vatCommands } from "./money/vat-setting.ts";
 import { type VoucherCommands, voucherCommands } from "./money/vouchers.ts";
 import { type DirectoryCommands, directoryCommands } from "./people/directories.ts";
 import { type LeaverCommands, leaverCommands } from "./people/leavers.ts";
-import { type PatronCommands, patronCommands } from "./people/patrons.ts";
 import { type PeopleCommands, peopleCommands } from "./people/people.ts";
 import { type PrivacyCommands, privacyCommands } from "./people/privacy.ts";
-import { type ScimCommands, scimCommands } from "./people/scim.ts";
 import { type SlipCommands, slipCommands } from "./people/slips.ts";
 import { type UnitCommands, unitCommands } from "./people/units.ts";
 import { type VisitCommands, visitCommands } from "./people/visits.ts";
 import { type CopyCommands, copyCommands } from "./printers/copier-charges.ts";
 import { type CopierPanelCommands, copierPanelCommands } from "./printers/copier-panel.ts";
 import { type CopierCommands, copierCommands } from "./printers/copier-setup.ts";
-import { type PrintServerCommands, printServerCommands } from "./printers/print-servers.ts";
 import { type PrinterCommands, printerCommands } from "./printers/printers.ts";
 import { type QueueCommands, queueCommands } from "./printers/queues.ts";
 import { type TerminalCommands, terminalCommands } from "./printers/terminals.ts";

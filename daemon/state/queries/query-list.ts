@@ -2,6 +2,7 @@
 
 import { type LeaseQueries, leaseQueries } from "#features/leases/queries/leases.ts";
 import { type MeterQueries, meterQueries } from "#features/meters/queries/meters.ts";
+import { type ScimQueries, scimQueries } from "#features/scim/queries/scim.ts";
 import { type CredentialTrustQueries, credentialTrustQueries } from "./access/credential-trust.ts";
 import { type CredentialQueries, credentialQueries } from "./access/credentials.ts";
 import { type IntegrationQueries, integrationQueries } from "./access/integrations.ts";
@@ -30,7 +31,6 @@ import { type VoucherQueries, voucherQueries } from "./money/vouchers.ts";
 import { type DirectoryQueries, directoryQueries } from "./people/directories.ts";
 import { type PeopleQueries, peopleQueries } from "./people/people.ts";
 import { type PrivacyQueries, privacyQueries } from "./people/privacy.ts";
-import { type ScimQueries, scimQueries } from "./people/scim.ts";
 import { type CopierQueries, copierQueries } from "./printers/copiers.ts";
 import { type PrinterQueries, printerQueries } from "./printers/printers.ts";
 import { type TerminalQueries, terminalQueries } from "./printers/terminals.ts";

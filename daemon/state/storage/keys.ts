@@ -82,7 +82,6 @@ import type { Voucher, VoucherBatch } from "#domain/money/voucher.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
 import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
 import type { Retention } from "#domain/people/personal-data-retention.ts";
-import type { ScimAddress, ScimChanges, ScimMembership, ScimResource } from "#domain/people/scim.ts";
 import type { SetterRights, User } from "#domain/people/user.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
 import type { Copier } from "#domain/printers/copier.ts";
@@ -228,14 +227,7 @@ export const keys = {
   rulePart: (version: number, part: number) => `/q/rule-part/${version}/${part}` as const,
   source: (name: SourceName) => `/q/source/${name}` as const,
   run: (name: SourceName) => `/q/run/${name}` as const,
-  scimResource: ({ source, type, id }: ScimAddress) => `/q/scim-resource/${source}/${type}/${id}` as const,
-  /** The one resource with a name. The key is also the prefix of all that `scimLookup` gives for this hash. */
-  scimName: (source: SourceName, hash: string) => `/q/scim-lookup/${source}/${hash}/` as const,
-  scimLookup: (source: SourceName, hash: string, id: string) =>
-    `/q/scim-lookup/${source}/${hash}/${id}` as const,
-  scimMember: (source: SourceName, group: string, id: string) =>
-    `/q/scim-member/${source}/${group}/${id}` as const,
-  scimChanges: (source: SourceName) => `/q/scim-changes/${source}` as const,
+
   provider: (name: ProviderName) => `/q/provider/${name}` as const,
   samlKey: "/q/saml-key",
   signIn: (id: string) => `/q/sign-in/${id}` as const,
@@ -382,11 +374,7 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/rule-part/": RuleBook;
   "/q/source/": Source;
   "/q/run/": SourceRun;
-  "/q/scim-resource/": ScimResource;
-  /** The id of a resource, under the keyed hash of a value that it has. */
-  "/q/scim-lookup/": string;
-  "/q/scim-member/": ScimMembership;
-  "/q/scim-changes/": ScimChanges;
+
   "/q/provider/": IdentityProvider;
   "/q/saml-key": SamlKey;
   /** Sign-in responses of identity providers, kept for as long as they could be replayed. */

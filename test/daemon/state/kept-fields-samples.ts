@@ -1,4 +1,5 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
+
 import { boxOutOfUseMs } from "#domain/boxes/box.ts";
 import type {
   CommandId,
@@ -12,7 +13,8 @@ import type {
 } from "#domain/ids.ts";
 import type { PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
 import { money } from "#domain/money/money.ts";
-import type { ScimResource } from "#domain/people/scim.ts";
+import { scimKeys } from "#features/scim/records.ts";
+import type { ScimResource } from "#features/scim/rules/scim.ts";
 import type { CommandName } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
@@ -292,7 +294,7 @@ export const samples: Samples<CommandName> = {
     resource: pushedGroup,
     sealed: `${n}`,
     lookups: [`name${n}`],
-    version: (world.get(keys.scimResource(pushedGroup)) as ScimResource | undefined)?.version ?? 0,
+    version: (world.get(scimKeys.resource(pushedGroup)) as ScimResource | undefined)?.version ?? 0,
   }),
   "delete-scim-resource": () => ({ by, resource: pushedGroup }),
   "change-scim-members": () => ({

@@ -21,6 +21,7 @@ import { deriveUserId } from "#features/directories/index.ts";
 import { createWebhookClient, findReceiverProblem } from "#features/integrations/webhooks/signed-request.ts";
 import { Clouds } from "#features/jobs/clouds/clouds.ts";
 import * as leases from "#features/leases/index.ts";
+import { describeLibrary } from "#features/library/service-card.ts";
 import { OnlinePayments } from "#features/payments/online-payments.ts";
 import { CardClaims } from "#features/people/card-conflicts.ts";
 import { CardReading } from "#features/people/card-enrolment-from-web.ts";
@@ -292,7 +293,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       http: "http://127.0.0.1:8080",
       ...fake.status,
     }),
-    library: { test: async () => ({}), lastProblem: () => undefined },
+    libraryService: describeLibrary({ test: async () => ({}), lastProblem: () => undefined }),
     voterSignIn: signInAtVoters(undefined, () => false),
     signIn: {
       byLink: async () => refuse("slip-ended"),
@@ -343,7 +344,6 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
         throw new Error("no copier answers");
       },
     },
-    trialLog: { begin: () => ({ ready: Promise.resolve(), end: () => undefined }) },
     recordMachine: async () => ({ unanswered: {}, leftOut: {}, trials: [] }),
     cardClaims: new CardClaims(clock, { warn: () => undefined }),
     ...createDirectoryServices({ accounting, world, numbers, seals: secrets, clock }),

@@ -1,4 +1,5 @@
 // The real importers and sources of people, wired to the state of a fake box.
+
 import { createHmac, randomUUID } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { AccountImporter } from "#features/lists/accounts/account-importer.ts";
 import { PeopleImporter } from "#features/lists/importer.ts";
 import { ImportRecords } from "#features/lists/undo-records.ts";
 import { SchoolYear } from "#features/lists/year/school-year.ts";
+import { pushedSources } from "#features/scim/index.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { createLog } from "#runtime/logs/log.ts";
@@ -30,7 +32,7 @@ interface DirectoryParts {
 
 type DirectoryServices = Pick<
   BoxParts,
-  "importer" | "schoolYear" | "accountImporter" | "pins" | "sources" | "pushes"
+  "importer" | "schoolYear" | "accountImporter" | "pins" | "sources" | "pushes" | "pushedSources"
 >;
 
 export function createDirectoryServices({
@@ -79,7 +81,9 @@ export function createDirectoryServices({
     }),
     pins: { waiting: 0 },
     pushes: { runSoon: () => undefined },
+    pushedSources,
     sources: new SourceRuns({
+      pushedSources,
       currency: "EUR",
       accounting,
       pins: noPins,

@@ -1,4 +1,5 @@
 // A copier's state, trials, counters and form. It is a tab of its printer's record, or else a drawer.
+
 import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { SiteCopier } from "#features/terminals/routes/site-devices.ts";
@@ -7,8 +8,8 @@ import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
 import { controlKeyOf } from "#words/printing/copier-trial.ts";
 import { ReloadableForm } from "../parts/conflict.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { Allowed, UnlessShared } from "../parts/permissions.tsx";
-import { RecordingButton } from "../parts/recording.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";
 import { CopierForm } from "./copier-form.tsx";
@@ -49,7 +50,7 @@ export function CopierRecord(props: { readonly copier: SiteCopier; readonly done
           <ReloadableForm key={JSON.stringify(copier.trial)}>
             <CopierForm copier={copier} done={props.done} />
           </ReloadableForm>
-          <RecordingButton device={`copiers/${copier.name}`} />
+          <Slot name="device-foot" with={{ device: `copiers/${copier.name}` }} />
         </UnlessShared>
       </Allowed>
     </Box>

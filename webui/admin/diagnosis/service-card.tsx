@@ -1,4 +1,5 @@
 // The card of one service: its state, three facts, and its test.
+
 import { Text } from "@mantine/core";
 import {
   IconAddressBook,
@@ -25,7 +26,7 @@ import { LinkButton } from "#shared/links.tsx";
 import { formatRecent } from "#words/recent.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AsideButton } from "../parts/frame/drawer.tsx";
-import { LibraryTrial } from "../parts/library-trial.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 import { findSettingLink } from "../parts/settings/setting-links.ts";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
@@ -92,7 +93,7 @@ export function ServiceCard({
       )}
       {name === "library" && (
         <AsideButton label={say("service.library.test")} size="xs">
-          <LibraryTrial />
+          <Slot name="library-test" with={{}} />
         </AsideButton>
       )}
       {canTest &&

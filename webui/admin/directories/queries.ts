@@ -19,7 +19,3 @@ export const cloudPresetsQuery = queryOptions({
   ...sourcesBaseQuery,
   select: ({ cloudPresets }) => cloudPresets,
 });
-export const scimAttributesQuery = queryOptions({
-  ...sourcesBaseQuery,
-  select: ({ scimAttributes }) => scimAttributes,
-});

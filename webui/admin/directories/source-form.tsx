@@ -1,5 +1,6 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
+
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "#features/directories/routes/sources.ts";
@@ -15,6 +16,7 @@ import { defined } from "#words/defined.ts";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
+import { Slot, type Slots, useIsFilled } from "../parts/frame/slots.tsx";
 import { UploadButton } from "../parts/inputs/file-inputs.tsx";
 import { titleToStore } from "../parts/inputs/name-input.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
@@ -24,7 +26,6 @@ import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
 import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
-import { ScimFields } from "./source-scim.tsx";
 
 interface Props {
   readonly source?: SourceView | undefined;
@@ -42,6 +43,7 @@ type Kind = (typeof kinds)[number];
 
 export function SourceForm({ source, firstTitle, done }: Props) {
   const { say, optionsOf } = useWords();
+  const takesPushes = useIsFilled("pushed-source");
   const [kind, setKind] = useState<Kind>(
     source?.cloud?.preset ?? (source?.kind === "list" || source?.kind === "scim" ? source.kind : "directory"),
   );
@@ -52,7 +54,10 @@ export function SourceForm({ source, firstTitle, done }: Props) {
           aria-label={say("source.kind")}
           value={kind}
           onChange={(value) => setKind(kinds.find((each) => each === value) ?? kind)}
-          data={optionsOf("source.kind", kinds)}
+          data={optionsOf(
+            "source.kind",
+            kinds.filter((each) => each !== "scim" || takesPushes),
+          )}
         />
       )}
       {kind === "list" ? (
@@ -68,6 +73,8 @@ const toNaming = (source: SourceView | undefined, firstTitle: string) =>
   source
     ? { name: source.name, title: source.title ?? "" }
     : { name: toUrlName(firstTitle), title: firstTitle };
+
+const PushedFields = (props: Slots["pushed-source"]) => <Slot name="pushed-source" with={props} />;
 
 /** Form for an LDAP directory, a cloud, or a source that pushes people by SCIM. */
 function DirectoryForm({
@@ -124,10 +131,10 @@ function DirectoryForm({
       {!(isScim && source) && nameField}
       {isScim ? (
         source && (
-          <ScimFields source={source} scim={scim} change={form.set("scim")}>
+          <PushedFields source={source} scim={scim} change={form.set("scim")}>
             {nameField}
             {shared.domains}
-          </ScimFields>
+          </PushedFields>
         )
       ) : cloud ? (
         <CloudFields {...shared} cloud={cloud} change={form.set("cloud")} />

@@ -1,41 +1,12 @@
-// Setup wizard step that connects a library system. Saving tests it, with a card if one was typed.
-import { Button, Skeleton, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
-import { useAction, useToast } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
-import { useFields } from "#shared/forms/fields.ts";
+// Setup wizard step for a library's patrons. The extra `library` supplies its form.
+import { Button } from "@mantine/core";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
-import { CardFields, noCard, TrialResult, testLibrary } from "../parts/library-trial.tsx";
-import { settingsQuery } from "../parts/queries.ts";
-import { SettingsForm } from "../parts/settings/settings-form.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-const names = ["url", "institution", "user", "password", "location", "certificate"].map(
-  (name) => `library.${name}`,
-);
-
-async function testIfSetUp(card: typeof noCard) {
-  if ((await callApi("GET /api/v1/unused-services")).names.includes("library")) return undefined;
-  return testLibrary(card);
-}
-
 export function PatronsStep({ isDone, next, back }: StepProps) {
   const { say } = useWords();
-  const { data: view, error } = useQuery(settingsQuery);
-  // A new key empties the form's edits, after they were saved or given up.
-  const [round, setRound] = useState(0);
-  const toast = useToast();
-  const card = useFields(noCard);
-  const trial = useAction(testIfSetUp, (service) => {
-    if (!service?.test?.passed || service.read) return setRound(round + 1);
-    toast({ sentence: service.test.sentence });
-    next();
-  });
-  // The sentence of a failed test may point to this switch.
-  const shownNames = trial.data?.test?.passed === false ? [...names, "library.cardAlone"] : names;
   return (
     <WizardStep
       title={say("first-run.patrons")}
@@ -50,18 +21,7 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
         )
       }
     >
-      <Stack maw={560}>
-        {view ? (
-          <SettingsForm key={round} view={view} names={shownNames} close={() => trial.mutate(card.values)}>
-            <CardFields card={card} />
-          </SettingsForm>
-        ) : (
-          <Skeleton h={320} />
-        )}
-        {trial.isPending && <Text role="status">{say("first-run.patrons.testing")}</Text>}
-        <TrialResult service={trial.data} />
-        <ProblemNotice error={error ?? trial.error} />
-      </Stack>
+      <Slot name="library-setup" with={{ next }} />
     </WizardStep>
   );
 }

@@ -1,5 +1,6 @@
 // Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
 // stores the progress. Once the first run is over, the checklist of the home page opens single steps.
+
 import { Anchor, Text, VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";

@@ -11,10 +11,9 @@ import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { useSession, useSignOut } from "#shared/sign-in/session.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
-import { consolePages, findFix, findHelp, mayOpenPage, recordPages, slotFillers } from "../pages.tsx";
+import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
 import { LonePage } from "../parts/frame/lone-page.tsx";
 import { Shell } from "../parts/frame/shell.tsx";
-import { SlotFillersContext } from "../parts/frame/slots.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RefusalLink } from "../parts/settings/setting-link.tsx";
 import { Navigation } from "./navigation.tsx";
@@ -43,20 +42,18 @@ function ConsoleLayout() {
       <PageTop>
         <FindFixContext value={findFix}>
           <RefusalLinkContext value={RefusalLink}>
-            <SlotFillersContext value={slotFillers}>
-              <Switch>
-                {permittedPages.map(({ at, title, Page }) => (
-                  <Route key={at} path={at}>
-                    <PageTitleContext value={title ? say(title) : ""}>
-                      <Page />
-                    </PageTitleContext>
-                  </Route>
-                ))}
-                <Route>
-                  <NoSuchPage />
+            <Switch>
+              {permittedPages.map(({ at, title, Page }) => (
+                <Route key={at} path={at}>
+                  <PageTitleContext value={title ? say(title) : ""}>
+                    <Page />
+                  </PageTitleContext>
                 </Route>
-              </Switch>
-            </SlotFillersContext>
+              ))}
+              <Route>
+                <NoSuchPage />
+              </Route>
+            </Switch>
           </RefusalLinkContext>
         </FindFixContext>
       </PageTop>

@@ -1,16 +1,17 @@
 // Shows and sets how long the box keeps each kind of personal data.
-import { Alert, Anchor, Group, List, NumberInput, Stack } from "@mantine/core";
+
+import { Alert, List, NumberInput, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { PrivacyView } from "#features/privacy/routes/privacy.ts";
+import type { PrivacyView } from "#features/privacy/routes.ts";
 import { callApi } from "#shared/api.ts";
-import { DownloadLink } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, PendingPage } from "#shared/layout/states.tsx";
+import { PendingPage } from "#shared/layout/states.tsx";
 import { maximumOf } from "#shared/limits.ts";
 import { apiQuery } from "#shared/queries.ts";
 import { formatDay } from "#words/format.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { SettingGroup } from "../parts/settings/setting-group.tsx";
 import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 
@@ -19,10 +20,7 @@ const maxDays = maximumOf("PATCH /api/v1/privacy", "history");
 
 export const privacyQuery = apiQuery("GET /api/v1/privacy");
 
-/**
- * Shows the retention periods, any ledger rows that still hold names in clear text, and the compliance
- * documents.
- */
+/** Shows the retention periods, and any ledger rows that still hold names in clear text. */
 export function PrivacySections() {
   const { say } = useWords();
   const { data, error } = useQuery(privacyQuery);
@@ -42,7 +40,7 @@ export function PrivacySections() {
         {data.clear.rows > 0 && <ClearTextWarning clear={data.clear} />}
       </Section>
       <SettingGroup group="documents" />
-      <ComplianceDocuments />
+      <Slot name="privacy-section" with={{}} />
     </Stack>
   );
 }
@@ -73,32 +71,6 @@ function RetentionFact({ kind, days }: { readonly kind: (typeof kinds)[number]; 
   const isWholeYears = Math.abs(days - years * 365.25) < 1;
   const value = isWholeYears ? say("privacy.for-years", { n: years }) : say("privacy.for-days", { n: days });
   return <EditableFact name={name} value={value} edit={edit} />;
-}
-
-/** Links to the compliance documents, which are generated in French from the current settings. */
-function ComplianceDocuments() {
-  const { say } = useWords();
-  return (
-    <Section title={say("papers.title")}>
-      <Hint>{say("papers.hint")}</Hint>
-      {(["accessibility", "privacy-register"] as const).map((paper) => (
-        <Group key={paper} justify="space-between" wrap="nowrap">
-          <Anchor href={`/api/v1/papers/${paper}`} target="_blank">
-            {say(`papers.${paper}`)}
-          </Anchor>
-          <DownloadLink
-            href={`/api/v1/papers/${paper}?as=pdf`}
-            download
-            size="xs"
-            flex="none"
-            aria-label={say("papers.pdf.of", { paper: say(`papers.${paper}`) })}
-          >
-            {say("papers.pdf")}
-          </DownloadLink>
-        </Group>
-      ))}
-    </Section>
-  );
 }
 
 /**

@@ -1,4 +1,5 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
+
 import { Anchor, Stack, Title } from "@mantine/core";
 import { useState } from "react";
 import type { ScannerView } from "#features/scans/routes.ts";
@@ -11,8 +12,8 @@ import { RecognitionNote } from "#shared/recognition-note.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { Aside, AsideButton, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
+import { Slot } from "../parts/frame/slots.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { RecordingButton } from "../parts/recording.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
 import { RecognitionSwitch } from "./recognition-switch.tsx";
@@ -61,7 +62,7 @@ export function ScansPage() {
         {selected && (
           <>
             <ScannerForm key={selected.name} scanner={selected} done={aside.close} />
-            <RecordingButton device={`scanning/scanners/${selected.name}`} />
+            <Slot name="device-foot" with={{ device: `scanning/scanners/${selected.name}` }} />
           </>
         )}
       </Aside>

@@ -2,7 +2,6 @@
 import { type Language, say } from "#words/say.ts";
 import { serviceNames } from "../routes/services.ts";
 import type { DiagnosisContext } from "../service.ts";
-import { describeLibraryProblem } from "../services/library-service.ts";
 import { findCurrentTest } from "../services/service-table.ts";
 import type { FindingFacts } from "./finding.ts";
 
@@ -25,10 +24,4 @@ export function* checkUnclaimedScans({ scans }: DiagnosisContext): Iterable<Find
   const unclaimed = scans.all().filter(({ owner }) => owner === undefined);
   for (const name of new Set(unclaimed.map(({ scanner }) => scanner)))
     yield { level: "advice", code: "scans-unclaimed", subject: name, facts: { name } };
-}
-
-export function* checkLibrary({ library }: DiagnosisContext, language: Language): Iterable<FindingFacts> {
-  const problem = library.lastProblem();
-  if (problem)
-    yield { level: "needs", code: "library-away", remedy: describeLibraryProblem(language, problem) };
 }

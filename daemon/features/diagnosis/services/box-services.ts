@@ -1,4 +1,5 @@
 // The services that keep the box itself running: backups, its address and certificate, and updates.
+
 import { isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
 import {
   describeTestResult,
@@ -15,9 +16,10 @@ import { backupFailureFacts } from "#words/problems/backup-failure.ts";
 import { explainConnectionLine } from "#words/problems/connection-failure.ts";
 import { formatRecent } from "#words/recent.ts";
 import { say } from "#words/say.ts";
+import type { DiagnosisContext } from "../service.ts";
 import { fail, pass, type ServiceEntry } from "./service-entry.ts";
 
-export const backup: ServiceEntry = {
+export const backup: ServiceEntry<DiagnosisContext> = {
   findings: /^backup-/,
   isOn: ({ accounting }) => accounting.query({ name: "nightly-backup" }) !== undefined,
   listFacts({ accounting, clock, zone }, language) {
@@ -56,7 +58,7 @@ export const backup: ServiceEntry = {
   },
 };
 
-export const network: ServiceEntry = {
+export const network: ServiceEntry<DiagnosisContext> = {
   findings: /^(certificate-|no-tls$|proxy-|time-)/,
   isOn: () => true,
   listFacts(context, language) {
@@ -87,7 +89,7 @@ export const network: ServiceEntry = {
   },
 };
 
-export const updates: ServiceEntry = {
+export const updates: ServiceEntry<DiagnosisContext> = {
   isOn: ({ config }) => config.updates.directory !== undefined,
   listFacts: ({ version, config }, language) => [
     ["service.fact.version", version],

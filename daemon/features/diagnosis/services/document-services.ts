@@ -1,13 +1,15 @@
 // The services that carry messages and documents: mail, printing by mail, copiers, scans and the print room.
+
 import { refuse } from "#domain/refusal.ts";
 import { buildTrialMail, describeMailProblem, findMailRemedy } from "#features/notifications/index.ts";
 import { formatCount } from "#words/format.ts";
 import { explainConnectionLine } from "#words/problems/connection-failure.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { say } from "#words/say.ts";
+import type { DiagnosisContext } from "../service.ts";
 import { fail, joinTitles, pass, type ServiceEntry } from "./service-entry.ts";
 
-export const mail: ServiceEntry = {
+export const mail: ServiceEntry<DiagnosisContext> = {
   findings: /^mail-/,
   isOn: ({ mailer }) => mailer.isSetUp,
   findLack: ({ config }) => (config.mail.server || config.mail.sender ? "service.lacks.server" : undefined),
@@ -36,7 +38,7 @@ export const mail: ServiceEntry = {
   },
 };
 
-export const mailToPrint: ServiceEntry = {
+export const mailToPrint: ServiceEntry<DiagnosisContext> = {
   findings: /^mailbox-/,
   isOn: ({ config, mailbox }) =>
     mailbox.state() !== undefined ||
@@ -64,7 +66,7 @@ export const mailToPrint: ServiceEntry = {
     },
 };
 
-export const copiers: ServiceEntry = {
+export const copiers: ServiceEntry<DiagnosisContext> = {
   findings: /^copier-/,
   isOn: ({ accounting }) => accounting.query({ name: "copiers" }).length > 0,
   listFacts({ accounting }, language) {
@@ -79,7 +81,7 @@ export const copiers: ServiceEntry = {
   planTest: () => undefined,
 };
 
-export const scans: ServiceEntry = {
+export const scans: ServiceEntry<DiagnosisContext> = {
   isOn: ({ accounting }) => accounting.query({ name: "scanning" }).scanners.length > 0,
   listFacts({ accounting, config }, language) {
     const { scanners, to } = accounting.query({ name: "scanning" });
@@ -106,7 +108,7 @@ export const scans: ServiceEntry = {
   },
 };
 
-export const printRoom: ServiceEntry = {
+export const printRoom: ServiceEntry<DiagnosisContext> = {
   // A print room that is closed for the holidays still has orders to look up.
   isOn: ({ accounting }) => accounting.query({ name: "print-room" }) !== undefined,
   listFacts({ accounting }, language) {

@@ -39,7 +39,7 @@ async function tryEach<T extends { readonly name: string; readonly title?: strin
 const isReadOverNetwork = ({ kind, paused }: Source): boolean =>
   !paused && (kind === "directory" || kind === "cloud");
 
-export const directory: ServiceEntry = {
+export const directory: ServiceEntry<DiagnosisContext> = {
   findings: /^source-/,
   isOn: ({ accounting }) => accounting.query({ name: "sources" }).length > 0,
   listFacts({ accounting, clock, zone }, language) {
@@ -81,7 +81,7 @@ export const directory: ServiceEntry = {
 const listOffered = ({ accounting }: DiagnosisContext): IdentityProvider[] =>
   accounting.query({ name: "providers" }).filter(({ offered }) => offered);
 
-export const signIn: ServiceEntry = {
+export const signIn: ServiceEntry<DiagnosisContext> = {
   findings: /^service-/,
   isOn: () => true,
   listFacts: (context, language) => [
@@ -114,7 +114,7 @@ export const signIn: ServiceEntry = {
   },
 };
 
-export const payment: ServiceEntry = {
+export const payment: ServiceEntry<DiagnosisContext> = {
   findings: /^payments-/,
   isOn: ({ accounting }) => accounting.query({ name: "payment-contracts" }).length > 0,
   listFacts({ accounting, currency }, language) {
@@ -149,7 +149,7 @@ export const payment: ServiceEntry = {
   },
 };
 
-export const vouchers: ServiceEntry = {
+export const vouchers: ServiceEntry<DiagnosisContext> = {
   isOn: ({ accounting }) => accounting.query({ name: "has-voucher-batches" }),
   async listFacts({ accounting, currency }, language) {
     const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
@@ -163,7 +163,7 @@ export const vouchers: ServiceEntry = {
   planTest: () => undefined,
 };
 
-export const guests: ServiceEntry = {
+export const guests: ServiceEntry<DiagnosisContext> = {
   isOn: ({ config }) => config.visits.open,
   listFacts: ({ config: { visits } }, language) => [
     ["service.fact.queue", visits.queue || say(language, "service.default-queue")],

@@ -1,9 +1,8 @@
 // Defines the interface that each service implements, so that the console can show it as a card.
 
-import type { TrialCard } from "#features/sign-in/index.ts";
 import type { Key } from "#words/en.ts";
 import type { Language } from "#words/say.ts";
-import type { DiagnosisContext } from "../service.ts";
+import type { FindingFacts } from "../findings/finding.ts";
 
 export interface TestOutcome {
   readonly passed: boolean;
@@ -15,19 +14,24 @@ export interface TestOutcome {
 
 export type ServiceFact = readonly [label: Extract<Key, `service.fact.${string}`>, text: string];
 
-export interface ServiceEntry {
+export interface ServiceEntry<Context> {
   /** Matches the codes of the findings that concern the service. */
   readonly findings?: RegExp;
-  readonly isOn: (context: DiagnosisContext) => boolean;
+  /** The findings that the service of an extra makes at this box. Those of the core are in `checks.ts`. */
+  readonly check?: (language: Language) => Iterable<FindingFacts>;
+  readonly isOn: (context: Context) => boolean;
   /** Says what a service that is off still lacks, if somebody has begun to set it up. */
-  readonly findLack?: (context: DiagnosisContext) => Extract<Key, `service.lacks.${string}`> | undefined;
+  readonly findLack?: (context: Context) => Extract<Key, `service.lacks.${string}`> | undefined;
   /** Returns three facts. The console shows the last test instead of the third, if there can be one. */
-  readonly listFacts: (
-    context: DiagnosisContext,
-    language: Language,
-  ) => ServiceFact[] | Promise<ServiceFact[]>;
+  readonly listFacts: (context: Context, language: Language) => ServiceFact[] | Promise<ServiceFact[]>;
   /** Returns undefined if there is nothing to try. */
-  readonly planTest: (context: DiagnosisContext) => TestPlan | undefined;
+  readonly planTest: (context: Context) => TestPlan | undefined;
+}
+
+/** A patron's card, with which the library system is tested. */
+export interface TrialCard {
+  readonly barcode: string;
+  readonly pin: string;
 }
 
 interface TestPlan {

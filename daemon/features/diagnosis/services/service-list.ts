@@ -4,7 +4,6 @@ import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import type { TrialCard } from "#features/sign-in/index.ts";
 import { toFullLanguage } from "#words/index.ts";
 import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
 import { type Language, say } from "#words/say.ts";
@@ -12,11 +11,11 @@ import { listHeadlineFindings } from "../findings.ts";
 import { type ServiceName, type ServiceView, serviceNames } from "../routes/services.ts";
 import type { FindingView } from "../routes/status.ts";
 import type { DiagnosisContext } from "../service.ts";
-import { fail, type ServiceFact } from "./service-entry.ts";
-import { entries, findCurrentTest, hashSetup } from "./service-table.ts";
+import { fail, type ServiceFact, type TrialCard } from "./service-entry.ts";
+import { entryOf, findCurrentTest, hashSetup } from "./service-table.ts";
 
 export const listUnusedServices = (context: DiagnosisContext): ServiceName[] =>
-  serviceNames.filter((name) => !entries[name].isOn(context));
+  serviceNames.filter((name) => !entryOf(context, name).isOn(context));
 
 /** Leaves out updates where the host system installs them, since nobody can turn them on in the console. */
 export async function listServices(context: DiagnosisContext, language: Language): Promise<ServiceView[]> {
@@ -36,7 +35,8 @@ export async function testService(
   language: Language,
   card?: TrialCard,
 ): Promise<ServiceView | Refusal> {
-  const plan = entries[name].isOn(context) ? entries[name].planTest(context) : undefined;
+  const entry = entryOf(context, name);
+  const plan = entry.isOn(context) ? entry.planTest(context) : undefined;
   if (!plan) return badInput("name", "nothing-to-test");
   if (plan.needsVoter) return refuse("box-observes");
   const setup = hashSetup(context, plan.setup);
@@ -74,7 +74,7 @@ async function buildServiceView(
   findings: readonly FindingView[],
   language: Language,
 ): Promise<ServiceView> {
-  const entry = entries[name];
+  const entry = entryOf(context, name);
   if (!entry.isOn(context)) {
     const lack = entry.findLack?.(context);
     return { name, state: "off", facts: [], canTest: false, ...(lack && { lacks: say(language, lack) }) };

@@ -3,16 +3,14 @@ import type { ServiceName } from "../routes/services.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { backup, network, updates } from "./box-services.ts";
 import { copiers, mail, mailToPrint, printRoom, scans } from "./document-services.ts";
-import { library } from "./library-service.ts";
 import { directory, guests, payment, signIn, vouchers } from "./people-services.ts";
 import type { ServiceEntry } from "./service-entry.ts";
 import type { TestResult } from "./test-results.ts";
 
-export const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
+const entries: Readonly<Record<Exclude<ServiceName, "library">, ServiceEntry<DiagnosisContext>>> = {
   mail,
   directory,
   "sign-in": signIn,
-  library,
   payment,
   backup,
   network,
@@ -25,6 +23,15 @@ export const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
   updates,
 };
 
+const neverOn: ServiceEntry<DiagnosisContext> = {
+  isOn: () => false,
+  listFacts: () => [],
+  planTest: () => undefined,
+};
+
+export const entryOf = (context: DiagnosisContext, name: ServiceName): ServiceEntry<DiagnosisContext> =>
+  name === "library" ? (context.libraryService ?? neverOn) : entries[name];
+
 export const hashSetup = ({ secrets }: DiagnosisContext, setup: unknown): string =>
   secrets.mac(`service test ${JSON.stringify(setup)}`);
 
@@ -34,6 +41,7 @@ export async function findCurrentTest(
   name: ServiceName,
 ): Promise<TestResult | undefined> {
   const stored = await context.testResults.find(name);
-  const plan = stored && entries[name].isOn(context) ? entries[name].planTest(context) : undefined;
+  const entry = entryOf(context, name);
+  const plan = stored && entry.isOn(context) ? entry.planTest(context) : undefined;
   return plan && stored?.setup === hashSetup(context, plan.setup) ? stored : undefined;
 }

@@ -10,10 +10,10 @@ import { unusedSentences } from "#http/schemas/list-files.ts";
 import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { done, queryBoolean, text, time, version } from "#http/schemas/shapes.ts";
 import type { sourceFields } from "#state/fields/people.ts";
-import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
+import { scimOptions } from "../sources/scim-settings.ts";
 
 /** The API has one field of options for each kind of source, and names of its own for the secrets. */
 type Unlisted = "options" | "secret" | "sealedKey" | "token";

@@ -4,7 +4,6 @@ import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { recallSender } from "#features/lists/index.ts";
-import { openPushed } from "../scim/scim-reader.ts";
 import { cloudOptions } from "./clouds/cloud-settings.ts";
 import type { KnownUsers } from "./known-users.ts";
 import { withAliasesFor } from "./ldap-aliases.ts";
@@ -19,6 +18,13 @@ import type { SyncWriteDeps } from "./sync-writes.ts";
 export interface OpeningDeps extends SyncWriteDeps, Pick<Core, "http" | "currency"> {
   /** Time zone of the site. */
   readonly zone: string;
+  readonly pushedSources?: PushedReader;
+}
+
+export interface PushedReader {
+  /** Says whether something was pushed that no run has applied. */
+  isDue(deps: OpeningDeps, source: Source): boolean;
+  open(deps: OpeningDeps, source: Source, known: KnownUsers["known"]): OpenSource | SourceProblem;
 }
 
 export interface OpenSource {
@@ -37,7 +43,7 @@ export async function openSource(
   const { accounting, clock } = deps;
   const { name, kind, options } = source;
   const { password, clientKey } = decryptSource(deps, source);
-  if (kind === "scim") return openPushed(deps, source, known);
+  if (kind === "scim") return deps.pushedSources?.open(deps, source, known) ?? { problem: "broken-off" };
   if (kind === "cloud") {
     const parts = { ...deps, source: name, known, since };
     return {

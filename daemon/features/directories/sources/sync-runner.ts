@@ -26,7 +26,6 @@ import { closeUser } from "#features/people/index.ts";
 import { finishInTurns, inTurns } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
-import { hasUnappliedPushes } from "../scim/scim-reader.ts";
 import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
@@ -263,7 +262,7 @@ export class SourceRuns {
 
   async #due(source: Source): Promise<DueRun> {
     const { name, kind, options } = source;
-    if (kind === "scim") return hasUnappliedPushes(this.#deps, source) ? "full" : undefined;
+    if (kind === "scim") return this.#deps.pushedSources?.isDue(this.#deps, source) ? "full" : undefined;
     const { accounting, clock, zone, box } = this.#deps;
     const run = accounting.query({ name: "run", source: name });
     if (kind === "directory" || kind === "cloud") {

@@ -190,4 +190,10 @@ export const sources = {
   "cli.source.done": "{read} people read: {added} added, {changed} changed, {left} left.",
   "cli.source.awaits": "{n} people are missing there. To close them: quoin sources run {name} --leavers {n}",
   "cli.source.none": "No directory yet.",
+  "source.kind.scim": "SCIM",
+  "source.scim.hint": "Entra ID, Okta or another service sends people and groups here.",
+  "source.scim.next": "Add the source to get its address and token.",
+  "source.scim.paused.hint": "People are still received, and applied after the pause.",
+  "source.problem.token-ended":
+    "The token's maker is no longer an administrator. Make a new token, and paste it at the sending service.",
 } as const;

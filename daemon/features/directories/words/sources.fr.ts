@@ -194,4 +194,10 @@ export const sources: Translation<typeof english> = {
   "cli.source.done": "{read} personnes lues : {added} ajoutées, {changed} modifiées, {left} parties.",
   "cli.source.awaits": "{n} personnes y manquent. Pour les fermer : quoin sources run {name} --leavers {n}",
   "cli.source.none": "Aucun annuaire.",
+  "source.kind.scim": "SCIM",
+  "source.scim.hint": "Entra ID, Okta ou un autre service envoie ici personnes et groupes.",
+  "source.scim.next": "Ajoutez la source pour obtenir son adresse et son jeton.",
+  "source.scim.paused.hint": "Les envois sont reçus, puis appliqués après la pause.",
+  "source.problem.token-ended":
+    "L'auteur du jeton n'est plus administrateur. Créez un nouveau jeton et collez-le dans le service qui envoie.",
 };

@@ -1,10 +1,12 @@
 // API routes that redirect a Windows print server's queues through a box, and import the print logs of
 // servers and computers.
+
 import { z } from "zod";
-import { skipReasons } from "#domain/jobs/charges/counted-print.ts";
+import { driverOptions, removedCommands } from "#domain/jobs/driver-file.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import { queueName, text } from "#http/schemas/shapes.ts";
+import { skipReasons } from "../rules/counted-print.ts";
 
 const document = ["application/octet-stream"] as const;
 
@@ -52,6 +54,25 @@ const windowsName = z
   .describe("A Windows printer or port name, which has at most 220 characters.");
 
 export const printServerRoutes = defineRoutes("queues", {
+  "POST /api/v1/print-servers/driver-trials": {
+    summary: {
+      en: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
+      fr: "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
+    },
+    who: "operator",
+    permission: "queues.change",
+    ...usualSafeguards,
+    answer: z.object({
+      format: z.string(),
+      impressions: z.int(),
+      options: z.array(z.enum(driverOptions)),
+      removed: z
+        .array(z.enum(removedCommands))
+        .describe("Kinds of commands that would not reach the printer."),
+      original: z.boolean().describe("A queue that is tied to the driver would pass it on unconverted."),
+    }),
+    document: ["application/octet-stream"],
+  },
   "POST /api/v1/print-servers/windows/preview": {
     summary: {
       en: "Preview a Windows print server's queues from the output of Get-Printer and Get-PrinterPort (CSV or JSON)",

@@ -1,7 +1,6 @@
-// Routes for printer manufacturers' drivers. They cover the driver that a queue is tied to, test documents
-// produced by a driver, and overruns (unconverted jobs that printed more than was reserved for them).
+// Routes for printer manufacturers' drivers. They cover the driver that a queue is tied to, and overruns
+// (unconverted jobs that printed more than was reserved for them).
 import { z } from "zod";
-import { driverOptions, removedCommands } from "#domain/jobs/driver-file.ts";
 import {
   commandMeanings,
   driverColors,
@@ -58,25 +57,6 @@ const overrun = z
 export type OverrunView = z.output<typeof overrun>;
 
 export const driverRoutes = defineRoutes("queues", {
-  "POST /api/v1/print-servers/driver-trials": {
-    summary: {
-      en: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
-      fr: "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
-    },
-    who: "operator",
-    permission: "queues.change",
-    ...usualSafeguards,
-    answer: z.object({
-      format: z.string(),
-      impressions: z.int(),
-      options: z.array(z.enum(driverOptions)),
-      removed: z
-        .array(z.enum(removedCommands))
-        .describe("Kinds of commands that would not reach the printer."),
-      original: z.boolean().describe("A queue that is tied to the driver would pass it on unconverted."),
-    }),
-    document: ["application/octet-stream"],
-  },
   "GET /api/v1/overruns": {
     summary: {
       en: "Pass-through driver jobs that printed more pages than were reserved. Their users' files are now converted",

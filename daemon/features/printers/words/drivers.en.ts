@@ -75,9 +75,4 @@ export const drivers = {
   "cli.head.overrun.job": "Job",
   "cli.head.overrun.counted": "Printer's count",
   "cli.head.overrun.reserved": "Box's count",
-  "print-server.redirected.raw": "Prints through the box, which changes no byte",
-  "print-server.redirected.original": "Prints through the box, with its driver's options",
-  "print-server.why.not-counted": "Unchanged: the box can't count its driver's trial page",
-  "print-server.why.stores": "Unchanged: its driver stores jobs in the printer, where reprints would be free",
-  "print-server.why.extra-pages": "Unchanged: its driver has the printer add pages that the box can't count",
 } as const;

@@ -79,11 +79,4 @@ export const drivers: Translation<typeof english> = {
   "cli.head.overrun.job": "Impression",
   "cli.head.overrun.counted": "Selon l'imprimante",
   "cli.head.overrun.reserved": "Selon le boîtier",
-  "print-server.redirected.raw": "Passe par le boîtier, qui ne change aucun octet",
-  "print-server.redirected.original": "Passe par le boîtier, avec les options de son pilote",
-  "print-server.why.not-counted": "Inchangée : le boîtier ne sait pas compter la page d'essai de son pilote",
-  "print-server.why.stores":
-    "Inchangée : son pilote stocke les documents dans l'imprimante, où les réimprimer serait gratuit",
-  "print-server.why.extra-pages":
-    "Inchangée : son pilote fait ajouter des pages que le boîtier ne sait pas compter",
 };

@@ -31,8 +31,6 @@ export const auditActs = {
   "audit.act.activity removed": "{by} removed the activity {subject}.",
   "audit.act.source added": "{by} added the directory or list {subject}.",
   "audit.act.source changed": "{by} changed the directory or list {subject}.",
-  "audit.act.scim token made": "{by} made a SCIM token for {subject}.",
-  "audit.act.scim token ended": "{by} revoked the SCIM token of {subject}.",
   "audit.act.source removed": "{by} removed the directory or list {subject}.",
   "audit.act.people read": "{by} read people from {subject}.",
   "audit.act.box claimed": "{by} made {subject} the first administrator.",

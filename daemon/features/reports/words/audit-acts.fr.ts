@@ -31,8 +31,6 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.activity removed": "{by} a supprimé l'activité {subject}.",
   "audit.act.source added": "{by} a ajouté l'annuaire ou la liste {subject}.",
   "audit.act.source changed": "{by} a modifié l'annuaire ou la liste {subject}.",
-  "audit.act.scim token made": "{by} a créé un jeton SCIM pour {subject}.",
-  "audit.act.scim token ended": "{by} a révoqué le jeton SCIM de {subject}.",
   "audit.act.source removed": "{by} a supprimé l'annuaire ou la liste {subject}.",
   "audit.act.people read": "{by} a lu les personnes de {subject}.",
   "audit.act.box claimed": "{by} a nommé {subject} premier administrateur.",

@@ -1,6 +1,5 @@
 // Puts the pictures of a scan into a PDF, without changing a pixel.
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import { maxRecognizedBytes, maxRecognizedPages } from "#domain/jobs/scans/scan-recognition.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type PicturePage, writePicturesPdf } from "#printing/documents/convert/pictures/pictures-pdf.ts";
 import {
@@ -12,6 +11,7 @@ import {
 import { convertTiffToPdf, placeOnPage } from "#printing/documents/convert/pictures/tiff-pdf.ts";
 import { type HeldDocument, holdDocument } from "#printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
+import { maxRecognizedBytes, maxRecognizedPages } from "../rules/scan-recognition.ts";
 import { toPicturePage } from "../scan-pdf.ts";
 import { programLimits } from "./programs.ts";
 import { NotRecognized, type PictureTools } from "./protocol.ts";

@@ -1,11 +1,11 @@
 // Runs Tesseract and poppler from inside the recognition process, each with limits of its own.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { maxRecognizedBytes } from "#domain/jobs/scans/scan-recognition.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { type ConverterLimits, runConverter } from "#printing/documents/convert/converter-program.ts";
 import { createHeldDocument, type HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "#runtime/sandbox.ts";
+import { maxRecognizedBytes } from "../rules/scan-recognition.ts";
 import { type GrayPage, readPgm, readPpmChannels, writePgm } from "./gray-page.ts";
 import { NotRecognized, type RecognitionTools } from "./protocol.ts";
 

@@ -2,8 +2,8 @@
 // the scan on descriptor 3, where it also writes the PDF. Before each page it writes an empty line to stdout
 // and waits for one on stdin. Its last line is the report.
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import type { RecognitionFailure, TextLayerFacts } from "#domain/jobs/scans/scan-recognition.ts";
 import type { Sandbox } from "#runtime/sandbox.ts";
+import type { RecognitionFailure, TextLayerFacts } from "../rules/scan-recognition.ts";
 
 /** The sandbox, and the full paths of the programs that recognition runs. */
 export interface RecognitionTools {

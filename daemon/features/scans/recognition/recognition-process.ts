@@ -6,11 +6,6 @@ import type { Duplex, Readable, Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
-import {
-  maxRecognizedBytes,
-  maxRecognizedPages,
-  recognitionFailures,
-} from "#domain/jobs/scans/scan-recognition.ts";
 import { estimateScanWork } from "#printing/documents/memory-needs.ts";
 import { packagesFolder, productFolder } from "#runtime/installation.ts";
 import { memoryQueue } from "#runtime/memory-queue.ts";
@@ -24,6 +19,7 @@ import {
   scratchFolder,
   startConfined,
 } from "#runtime/sandbox.ts";
+import { maxRecognizedBytes, maxRecognizedPages, recognitionFailures } from "../rules/scan-recognition.ts";
 import type {
   JoinTask,
   RecognitionOptions,

@@ -1,8 +1,9 @@
 // Makes one scan searchable, page by page. This runs in the sandbox.
-import type { TextLayerFacts } from "#domain/jobs/scans/scan-recognition.ts";
+
 import { sumBy } from "#domain/sum.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import type { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
+import type { TextLayerFacts } from "../rules/scan-recognition.ts";
 import { type GrayPage, isBlankPage, turnPage } from "./gray-page.ts";
 import { fitsPdfA } from "./pdf-a.ts";
 import { holdWhole, wrapInPdf } from "./pictures.ts";

@@ -1,5 +1,5 @@
 // Opens the PDF of a scan, and lists its pages with what they inherit from the page tree.
-import { maxRecognizedPages } from "#domain/jobs/scans/scan-recognition.ts";
+
 import type { PageBox } from "#printing/documents/inspect/pdf/pdf-annotations.ts";
 import { PdfFile } from "#printing/documents/inspect/pdf/pdf-file.ts";
 import { findVisibleBox } from "#printing/documents/inspect/pdf/pdf-pages.ts";
@@ -15,6 +15,7 @@ import {
   PdfTooLarge,
   type PdfValue,
 } from "#printing/documents/inspect/pdf/pdf-syntax.ts";
+import { maxRecognizedPages } from "../rules/scan-recognition.ts";
 import { NotRecognized } from "./protocol.ts";
 
 export interface ScannedPage {

@@ -15,7 +15,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { bookDueGrants } from "../money/grant-booking.ts";
-import { forgetPushedUser } from "./scim.ts";
+import { forgetInExtras } from "./erasure-list.ts";
 
 export interface LeaverCommands {
   /**
@@ -63,7 +63,7 @@ function removeUser(
     keys.pushAddresses(id),
     keys.taxedCredit(id),
   );
-  forgetPushedUser(view, user);
+  forgetInExtras(view, user);
   for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
   // This ledger row identifies the user by id only, since the user's name has already expired from the job
   // history.

@@ -380,3 +380,9 @@ export function removeNamesake(view: View, { id, login }: User): void {
     return;
   }
 }
+
+/** Deletes the link from the library system's own number to this user. */
+export function unlinkPatron(view: View, { id, patron }: User): void {
+  const subject = patron?.number?.subject;
+  if (subject !== undefined && view.get(keys.linked(subject)) === id) view.delete(keys.linked(subject));
+}

@@ -14,9 +14,9 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
+import { forgetInExtras } from "./erasure-list.ts";
 import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
-import { unlinkPatron } from "./patrons.ts";
-import { forgetPushedUser } from "./scim.ts";
+import { unlinkPatron } from "./people.ts";
 
 export interface PrivacyCommands {
   /** Sets how many days personal data is kept. Omitted kinds stay unchanged. */
@@ -107,7 +107,7 @@ function eraseUser(command: Command<"erase-user">, view: View): Done | Refusal {
     keys.messages(id),
     keys.pushAddresses(id),
   );
-  forgetPushedUser(view, before);
+  forgetInExtras(view, before);
   unlinkPatron(view, before);
   const anonymized: User = {
     id,

@@ -1,6 +1,8 @@
 // The places on the core's pages where an extra may show something of its own. An extra declares its fillers in
 // its `pages.tsx`, and the console's `pages.tsx` lists them.
+
 import { type ComponentType, createContext, type ReactNode, useContext } from "react";
+import type { SourceView } from "#features/directories/routes/sources.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import type { Answer } from "#shared/api.ts";
 
@@ -12,11 +14,36 @@ export interface Slots {
   "printer-supplies": { readonly printer: PrinterView };
   /** On a printer's page, below its counters. */
   "printer-section": { readonly printer: string };
+  /** An item of a printer's menu. `showAside` opens a drawer that stays when the menu closes. */
+  "printer-menu": {
+    readonly printer: string;
+    readonly showAside: (title: string, content: ReactNode) => void;
+  };
+  /** Below the form of a copier or a scanner. `device` is its path in the API. */
+  "device-foot": { readonly device: `${"copiers" | "scanning/scanners"}/${string}` };
+  /** Below the list of queues. */
+  "queues-section": object;
+  /** Below the retention periods. */
+  "privacy-section": object;
+  /** The fields of a source that pushes its people. `children` are further advanced fields. */
+  "pushed-source": {
+    readonly source: SourceView;
+    readonly scim: NonNullable<SourceView["scim"]>;
+    readonly change: (scim: NonNullable<SourceView["scim"]>) => void;
+    readonly children: ReactNode;
+  };
+  /** The test that the library system's card opens. */
+  "library-test": object;
+  /** The setup wizard's form that connects a library system. `next` goes to the next step. */
+  "library-setup": { readonly next: () => void };
 }
 
 export type SlotFillers = { readonly [Name in keyof Slots]?: ComponentType<Slots[Name]> };
 
 export const SlotFillersContext = createContext<readonly SlotFillers[]>([]);
+
+export const useIsFilled = (name: keyof Slots): boolean =>
+  useContext(SlotFillersContext).some((each) => name in each);
 
 interface Props<Name extends keyof Slots> {
   readonly name: Name;

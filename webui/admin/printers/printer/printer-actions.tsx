@@ -1,10 +1,11 @@
-// Buttons that query a printer again, calibrate it, print a test page, record it, take it out of service or remove it.
+// Buttons that query a printer again, calibrate it, print a test page, take it out of service or remove it.
+
 import { Button, Menu, Text } from "@mantine/core";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
 import { Aside } from "#admin/parts/frame/drawer.tsx";
+import { Slot } from "#admin/parts/frame/slots.tsx";
 import { MoreMenu } from "#admin/parts/record.tsx";
-import { Recording } from "#admin/parts/recording.tsx";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -19,7 +20,7 @@ export function usePrinterActions(printer: PrinterView) {
   const [, navigate] = useLocation();
   const { say } = useWords();
   const { name, uri, title } = printer;
-  const [isRecording, setRecording] = useState(false);
+  const [aside, setAside] = useState<{ readonly title: string; readonly content: ReactNode }>();
   const params = { printer: name };
   const savePrinter = (extra: { kept?: string; keepsDevice?: boolean; outOfService?: boolean }) =>
     callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, ...extra } });
@@ -70,7 +71,10 @@ export function usePrinterActions(printer: PrinterView) {
             {label}
           </Menu.Item>
         ))}
-        <Menu.Item onClick={() => setRecording(true)}>{say("recording.title")}</Menu.Item>
+        <Slot
+          name="printer-menu"
+          with={{ printer: name, showAside: (title, content) => setAside({ title, content }) }}
+        />
         <Menu.Item c="var(--quoin-danger)" onClick={() => press(remove)}>
           {say("admin.remove")}
         </Menu.Item>
@@ -86,8 +90,8 @@ export function usePrinterActions(printer: PrinterView) {
       <ProblemNotice
         error={refresh.error ?? service.error ?? calibrate.error ?? testPage.error ?? remove.error}
       />
-      <Aside title={say("recording.title")} close={() => setRecording(false)}>
-        {isRecording && <Recording device={`printers/${name}`} />}
+      <Aside title={aside?.title ?? ""} close={() => setAside(undefined)}>
+        {aside?.content}
       </Aside>
     </>
   );

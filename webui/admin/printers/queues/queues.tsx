@@ -1,11 +1,12 @@
 // Queues page: lists the queues with their modes and the URIs that users print to.
+
 import { Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { ReloadableForm } from "#admin/parts/conflict.tsx";
 import { Aside, AsideButton, drawerUrl, useAside } from "#admin/parts/frame/drawer.tsx";
 import { PageHead } from "#admin/parts/frame/page-head.tsx";
+import { Slot } from "#admin/parts/frame/slots.tsx";
 import { Allowed, UnlessShared, usePermissions } from "#admin/parts/permissions.tsx";
-import { PrintServers } from "#admin/print-servers/print-servers.tsx";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { AddButton } from "#shared/buttons.tsx";
@@ -58,7 +59,7 @@ export function QueuesPage() {
           <PlainPrinting />
         </Allowed>
         <Allowed to="queues.change">
-          <PrintServers />
+          <Slot name="queues-section" with={{}} />
         </Allowed>
       </Stack>
       <Aside title={say("admin.queues.add")} opened={aside.adding} close={aside.close}>

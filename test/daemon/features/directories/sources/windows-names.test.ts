@@ -1,8 +1,8 @@
 // Tests that sources supply what Windows calls their people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createScimMapper } from "#features/directories/scim/scim-mapping.ts";
 import { checkPerson, limitToLevel } from "#features/directories/sources/source-person.ts";
+import { createScimMapper } from "#features/scim/scim-mapping.ts";
 import { setUp } from "./clouds/cloud-fixture.ts";
 
 test("Entra ID gives the Windows account of synchronised people, and leaves the field free for the others", async (t) => {

@@ -1,0 +1,16 @@
+// What sign-in asks of a library system, which checks the barcodes and PINs of patrons. The extra `library` answers.
+import type { User } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import type { DirectoryPasswords } from "./directory-passwords.ts";
+
+export interface PatronPins {
+  /** Returns the barcode to ask about for what was typed, which names `user` or nobody. Undefined for other users. */
+  barcodeOf(user: User | undefined, typed: string): string | undefined;
+  /** Returns undefined for a wrong barcode or PIN. */
+  check(user: User | undefined, barcode: string, pin: string): Promise<User | Refusal | undefined>;
+  /** Refuses a blocked patron who signs in with a card or code of the box's own. */
+  checkStanding(user: User): Promise<Refusal | undefined>;
+}
+
+/** PINs are remembered like the passwords of a directory, for the time when the system is down. */
+export type RememberedPins = Pick<DirectoryPasswords, "isRemembered" | "remember" | "forget" | "hasRecent">;
