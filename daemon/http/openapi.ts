@@ -21,6 +21,7 @@ import type {
 import type { Route, RouteAudience } from "./route.ts";
 import { documentedSchemas } from "./schemas/described.ts";
 import { subjects } from "./schemas/subjects.ts";
+import { usualDescriptions } from "./usual-descriptions.ts";
 
 type Components = Record<string, Schema>;
 
@@ -190,22 +191,28 @@ function toJsonSchema(shape: z.ZodType, io: "input" | "output", components: Comp
     $schema?: string;
     $defs?: Components;
   };
-  for (const [id, definition] of Object.entries($defs ?? {})) components[id] = rewriteRefs(definition);
+  for (const [id, definition] of Object.entries($defs ?? {})) components[id] = completeSchema(definition);
   const id = z.globalRegistry.get(shape)?.id;
-  if (id === undefined) return rewriteRefs(schema);
+  if (id === undefined) return completeSchema(schema);
   // zod may already have put the schema among the definitions and returned only a reference to it.
-  if (schema.$ref === undefined) components[id] = rewriteRefs(schema);
+  if (schema.$ref === undefined) components[id] = completeSchema(schema);
   return referTo(id);
 }
 
 const referTo = (id: string): Schema => ({ $ref: `#/components/schemas/${id}` });
 
-const rewriteRefs = (schema: Schema): Schema =>
-  JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", "#/components/schemas/")) as Schema;
+/** Points references at the components, and gives each field that needs it the usual description of its name. */
+const completeSchema = (schema: Schema): Schema =>
+  JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", "#/components/schemas/"), (name, value) =>
+    usualDescriptions.has(name) && typeof value === "object" && !value.$ref
+      ? { description: usualDescriptions.get(name), ...value }
+      : value,
+  ) as Schema;
 
 const problemSchema: Schema = {
   type: "object",
   required: ["type", "title", "status", "detail", "code", "kind"],
+  additionalProperties: false,
   properties: {
     type: { type: "string" },
     title: { type: "string" },
@@ -220,15 +227,31 @@ const problemSchema: Schema = {
         ...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(accessProblemStatus)]),
       ].sort(),
     },
-    sentence: { type: "string" },
-    kind: { type: "string", enum: ["refusal", "fault"] },
-    retry: { type: "string", enum: ["now", "later", "never"] },
-    with: { type: "object", additionalProperties: { type: ["string", "number"] } },
+    sentence: {
+      type: "string",
+      description: "What a page shows, if `detail` names a field as only the API does.",
+    },
+    kind: {
+      type: "string",
+      enum: ["refusal", "fault"],
+      description: "`refusal`: the request is denied. `fault`: something has failed.",
+    },
+    retry: {
+      type: "string",
+      enum: ["now", "later", "never"],
+      description: "For a fault: when another attempt can help.",
+    },
+    with: {
+      type: "object",
+      additionalProperties: { type: ["string", "number"] },
+      description: "The values for the placeholders of the message.",
+    },
     errors: {
       type: "array",
       items: {
         type: "object",
         required: ["field", "detail"],
+        additionalProperties: false,
         properties: { field: { type: "string" }, detail: { type: "string" } },
       },
     },

@@ -255,16 +255,22 @@ const noCastToNever = createNodeRule(
 );
 
 const declaresApi = (path: string): boolean =>
-  /^daemon\/(http\/schemas\/|features\/.*(routes\.ts$|\/routes\/))/.test(path);
+  /^daemon\/(http\/schemas\/|features\/.*(routes\.ts$|\/routes\/)|features\/directories\/.*-(settings|options)\.ts$)/.test(
+    path,
+  );
+
+const isFieldOrChoice = (node: ts.Node): boolean =>
+  ts.isShorthandPropertyAssignment(node) ||
+  (ts.isPropertyAssignment(node) && !ts.isStringLiteral(node.initializer)) ||
+  (ts.isCallExpression(node) && ts.isArrayLiteralExpression(node.parent));
 
 const fieldsDescribed = createNodeRule(
   "fields-described",
   'The reference of the API shows no comment. Write `.describe("…")` on the field\'s schema, or `//` for a remark to developers.',
   declaresApi,
   (node, source) =>
-    (ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)) &&
-    source.text.slice(node.pos, node.getStart()).includes("/**")
-      ? `explains ${node.name.getText()} in a comment`
+    isFieldOrChoice(node) && source.text.slice(node.pos, node.getStart()).includes("/**")
+      ? "explains a field in a comment"
       : undefined,
 );
 

@@ -7,16 +7,22 @@ import { bundleProgram } from "#image/joined-program.ts";
 const variable = "QUOIN_TEST_BOX";
 
 const hostSource = join(import.meta.dirname, "../e2e/support/box-host.ts");
+const answerPipeSource = join(import.meta.dirname, "answer-pipe.ts");
 
 /** Returns the entry point of a box and of its command line. */
 export const boxProgram = (): string =>
   process.env[variable] ?? join(import.meta.dirname, "../../daemon/main.ts");
 
 /** Returns the entry point of the process that hosts several boxes. */
-export const hostProgram = (): string => {
+export const hostProgram = (): string => chooseBundled("host.js", hostSource);
+
+/** Returns the option with which Node passes a box's answers to `checkAnswersOf`. */
+export const answerPipeOption = (): string => `--import=${chooseBundled("answer-pipe.js", answerPipeSource)}`;
+
+function chooseBundled(name: string, source: string): string {
   const program = process.env[variable];
-  return program === undefined ? hostSource : join(dirname(program), "host.js");
-};
+  return program === undefined ? source : join(dirname(program), name);
+}
 
 /** Returns the environment that makes test processes start their boxes from `program`. */
 export const boxProgramEnv = (program: string): Readonly<Record<string, string>> => ({ [variable]: program });
@@ -27,7 +33,10 @@ export const boxProgramEnv = (program: string): Readonly<Record<string, string>>
  */
 export async function bundleTestBox(root: string, name = "joined-box"): Promise<string> {
   const folder = join(root, "node_modules/.cache", name);
-  const program = await bundleProgram(root, "daemon/main.ts", folder, { host: hostSource });
+  const program = await bundleProgram(root, "daemon/main.ts", folder, {
+    host: hostSource,
+    "answer-pipe": answerPipeSource,
+  });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
   return program;
 }

@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import { suite } from "node:test";
 import { pathToFileURL } from "node:url";
 import { systemClock } from "#runtime/clock.ts";
+import { checkOwnAnswers } from "./answer-check.ts";
 
 /**
  * Time to wait for errors that a test causes after it has ended. Only a process with open handles waits that
@@ -15,6 +16,8 @@ const graceMs = 500;
 // Ignore SIGHUP. This process is a session leader, so a pseudo-terminal that a test opens becomes its
 // controlling terminal. Closing that terminal then sends SIGHUP to this process.
 process.on("SIGHUP", () => {});
+
+checkOwnAnswers();
 
 // The IPC channel keeps the process alive, even while a test waits only for one of the product's timers. An
 // empty file name ends the run.

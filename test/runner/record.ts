@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
 import { systemClock } from "#runtime/clock.ts";
+import { takeMismatches } from "./answer-check.ts";
 import { isDeadline, takeDeaths } from "./deadline.ts";
 import { takeLeftForRest } from "./quick.ts";
 
@@ -64,6 +65,15 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
     const line = toTestRecord(type, event, file);
     if (line !== undefined) write(line);
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {
+      for (const why of takeMismatches())
+        write({
+          kind: "test",
+          file,
+          name: "an answer breaks its schema",
+          end: "failed",
+          reason: "other",
+          why,
+        });
       const now = { ms: systemClock.monotonic(), processorMs: processorMs() };
       const code = Number(process.exitCode ?? 0);
       write({

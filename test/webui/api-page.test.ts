@@ -17,6 +17,7 @@ import {
   findCallsBySubject,
   formatRange,
 } from "#webui/admin/integrations/api-reference/openapi.ts";
+import frenchFields from "#words/fr/api-fields.json" with { type: "json" };
 
 const document = JSON.parse(JSON.stringify(buildOpenApiDocument(contract, "0.1.0"))) as ApiDocument;
 const all = findCallsBySubject(document, "", () => "").flatMap(({ calls }) => calls);
@@ -48,8 +49,46 @@ function listNotes(description: ApiDocument): string[] {
   return notes;
 }
 
-test("the French reference has French summaries, and the French of each translated field", () => {
-  assert.ok(listNotes(french).includes("En millisecondes depuis 1970."));
+test("no API field description names a source file", () => {
+  assert.deepEqual(
+    listNotes(document).filter((note) => /\.tsx?|daemon\/|\{@link/.test(note)),
+    [],
+  );
+});
+
+test("a field's description ends with its unit, and a common name has one without saying it", () => {
+  const job = (from: ApiDocument) => from.components.schemas["Job"]?.properties ?? {};
+  assert.match(
+    job(document)["price"]?.description ?? "",
+    /^For a held job, .*\. In ten-thousandths of the currency unit\.$/,
+  );
+  assert.equal(job(french)["endedAt"]?.description, "En millisecondes depuis 1970.");
+  assert.equal(job(document)["impressions"]?.description, "Printed sides.");
+});
+
+test("daemon/words/fr/api-fields.json translates every API field description, and summaries are French", () => {
+  const english = new Set(listNotes(document));
+  assert.ok(english.size > 1000);
+  // A description is a text of the catalogue, a unit that is in it too, or one after the other.
+  const texts = new Set(
+    [...english].flatMap((note) =>
+      note in frenchFields ? [note] : note.split(/ (?=In ten-thousandths|In milliseconds|Before VAT, in)/),
+    ),
+  );
+  assert.deepEqual(
+    [...texts].filter((text) => !(text in frenchFields)),
+    [],
+    "these need their French",
+  );
+  assert.deepEqual(
+    Object.keys(frenchFields).filter((text) => !texts.has(text)),
+    [],
+    "no field has these any more",
+  );
+  assert.deepEqual(
+    listNotes(french).filter((note) => english.has(note)),
+    [],
+  );
   for (const { name, summary } of findCallsBySubject(french, "", () => "").flatMap(({ calls }) => calls))
     assert.doesNotMatch(summary, /\.$|^\p{Ll}/u, name);
 });

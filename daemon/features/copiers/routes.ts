@@ -41,8 +41,8 @@ const support = {
 
 const trialResult = z.object({
   at: time,
-  made: z.int(),
-  counted: z.int(),
+  made: z.int().describe("The pages that were made for the test."),
+  counted: z.int().describe("The pages that the copier counted."),
   alsoMoved: z
     .array(z.enum(trialPrices))
     .readonly()
@@ -67,7 +67,7 @@ const trial = trialResult.extend({
   colorLocked: z
     .boolean()
     .exactOptional()
-    .describe("The same for colour copies. Absent until that was tested."),
+    .describe("Like `locked`, for colour copies. Absent until that was tested."),
   runsOn: z
     .int()
     .exactOptional()
@@ -85,11 +85,14 @@ export const copierView = z
     interface: z.enum(copierInterfaces),
     profile: z.string().exactOptional(),
     module: z.string().exactOptional(),
-    price: z.string().exactOptional(),
+    price: z.string().exactOptional().describe("The name of the price profile."),
     box: z.string().exactOptional().describe("The box that reads this copier's counters."),
     control: z.enum(copierControls).describe("The level of control that the copier's test confirmed."),
-    ignoreScans: z.boolean().exactOptional(),
-    sitePaysRunOn: z.boolean().exactOptional(),
+    ignoreScans: z.boolean().exactOptional().describe("Ignore the scan counter, if copies also increase it."),
+    sitePaysRunOn: z
+      .boolean()
+      .exactOptional()
+      .describe("The establishment pays for sheets that follow the lock, beyond the credit."),
     panelSignIn: z.literal(true).exactOptional().describe("Set if people sign in on the copier's own panel."),
     ...support,
     countersFound: z
@@ -168,7 +171,7 @@ export const routes = defineRoutes("printers", {
       interface: z.enum(copierInterfaces).exactOptional(),
       profile: z.string().trim().max(64).exactOptional(),
       module: z.string().trim().max(253).exactOptional(),
-      price: orNone(priceName),
+      price: orNone(priceName).describe("The name of the price profile."),
       ignoreScans: z
         .boolean()
         .exactOptional()
@@ -220,7 +223,7 @@ export const routes = defineRoutes("printers", {
         .describe(
           "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3.",
         ),
-      made: z.int().min(1).max(50).default(3),
+      made: z.int().min(1).max(50).default(3).describe("The pages that were made for the test."),
     }),
     answer: copierView,
   },
@@ -262,10 +265,12 @@ export const routes = defineRoutes("printers", {
         .array(z.string())
         .readonly()
         .exactOptional()
-        .describe(
-          "Column headings that were not recognised, and codes whose row has no numbers. Neither is charged.",
-        ),
-      unreadCodes: z.array(z.string()).readonly().exactOptional(),
+        .describe("Column headings that were not recognised. Their pages are not charged."),
+      unreadCodes: z
+        .array(z.string())
+        .readonly()
+        .exactOptional()
+        .describe("The codes whose row has no numbers. They are not charged."),
       repeat: z
         .literal(true)
         .exactOptional()

@@ -7,14 +7,15 @@ import { defineRoutes } from "#http/route.ts";
 import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
 
 const ownTask = z.discriminatedUnion("kind", [
-  /** A printer that does not print. `waiting` counts the documents that wait for it. */
-  z.object({
-    kind: z.literal("printer"),
-    printer: z.string(),
-    title: z.string(),
-    alert: currentAlert,
-    waiting: z.int(),
-  }),
+  z
+    .object({
+      kind: z.literal("printer"),
+      printer: z.string(),
+      title: z.string(),
+      alert: currentAlert,
+      waiting: z.int(),
+    })
+    .describe("A printer that does not print. `waiting` counts the documents that wait for it."),
   z.object({
     kind: z.literal("blocked"),
     obstacle: z.enum(obstacles),
@@ -45,26 +46,27 @@ const ownTask = z.discriminatedUnion("kind", [
     cashier: z.string(),
     at: time,
   }),
-  /**
-   * One task that stands for all waiting items of a kind, such as approvals or orders, which the console
-   * lists on another page. `since` is the time of the oldest item.
-   */
-  z.object({
-    kind: z.literal("pile"),
-    of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
-    count: z.int(),
-    since: time,
-  }),
-  /** `why` says what is at stake or what to do, without a shell command. */
-  z.object({
-    kind: z.literal("finding"),
-    finding,
-    why: z.string(),
-    similar: z
-      .int()
-      .exactOptional()
-      .describe("Set if `fold` made this task stand for several findings: the number of the others."),
-  }),
+  z
+    .object({
+      kind: z.literal("pile"),
+      of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
+      count: z.int(),
+      since: time,
+    })
+    .describe(
+      "One task that stands for all waiting items of a kind, such as approvals or orders, which the console lists on another page. `since` is the time of the oldest item.",
+    ),
+  z
+    .object({
+      kind: z.literal("finding"),
+      finding,
+      why: z.string(),
+      similar: z
+        .int()
+        .exactOptional()
+        .describe("Set if `fold` made this task stand for several findings: the number of the others."),
+    })
+    .describe("`why` says what is at stake or what to do, without a shell command."),
 ]);
 
 const defineInbox = <Extra extends readonly z.ZodObject[]>(extraTasks: Extra) =>
@@ -77,7 +79,7 @@ const defineInbox = <Extra extends readonly z.ZodObject[]>(extraTasks: Extra) =>
     total: z.int().describe("The number of tasks, including those beyond the limits."),
     isCostly: z
       .boolean()
-      .describe("On a large site, clients should ask at intervals instead of after every change."),
+      .describe("True on a large site, where clients should ask at intervals instead of after every change."),
   });
 
 const inboxQuery = z.strictObject({

@@ -105,7 +105,12 @@ const termsChange = z.strictObject({
     .max(24)
     .describe("The months between true-ups, until which the lessor may be ahead.")
     .exactOptional(),
-  a3: z.enum(a3Rules).exactOptional(),
+  a3: z
+    .enum(a3Rules)
+    .exactOptional()
+    .describe(
+      "The clicks of one A3 side. `two`: the lessor adds the second. `two-in-counter`: the device counts it twice.",
+    ),
   ream: price(100_000_000).meta(beforeVat).exactOptional().describe("The price of 500 sheets."),
   vat: z.int().min(0).max(1000).describe("VAT that is not recovered, in permille.").exactOptional(),
   pricesFrom: day
@@ -137,11 +142,21 @@ const terms = z.object({
   pool: z.array(poolMember).exactOptional(),
   blackPerThousand: moneyOut,
   colorPerThousand: moneyOut,
-  readingDays: z.int().exactOptional(),
-  trueUpMonths: z.int().exactOptional(),
-  a3: z.enum(a3Rules),
-  ream: moneyOut,
-  vat: z.int(),
+  readingDays: z
+    .int()
+    .exactOptional()
+    .describe("How many days early or late the lessor may read the counters."),
+  trueUpMonths: z
+    .int()
+    .exactOptional()
+    .describe("The months between true-ups, until which the lessor may be ahead."),
+  a3: z
+    .enum(a3Rules)
+    .describe(
+      "The clicks of one A3 side. `two`: the lessor adds the second. `two-in-counter`: the device counts it twice.",
+    ),
+  ream: moneyOut.describe("The price of 500 sheets."),
+  vat: z.int().describe("VAT that is not recovered, in permille."),
   earlierPrices: z
     .array(earlierPrices.extend({ rent: moneyOut, blackPerThousand: moneyOut, colorPerThousand: moneyOut }))
     .exactOptional(),
@@ -317,7 +332,11 @@ const draft = z
   .meta({ id: "InvoiceDraft" });
 export type InvoiceDraft = z.output<typeof draft>;
 
-const verdict = z.enum(invoiceVerdicts);
+const verdict = z
+  .enum(invoiceVerdicts)
+  .describe(
+    "`above`: more is billed than counted, which only A3 sides or unread pages can explain. `unproven`: the readings cannot tell.",
+  );
 const check = z
   .object({
     id: z.string(),
@@ -344,7 +363,9 @@ const check = z
         onCounter: z
           .object({ least: z.int(), most: z.int().exactOptional(), excess: z.int(), amount: moneyOut })
           .exactOptional()
-          .describe("The same without what is allowed for A3 sides and unread hours, if that changes them."),
+          .describe(
+            "The same figures without the tolerance for A3 sides and unread hours, if that changes them.",
+          ),
         sentence: z.string(),
       }),
     ),

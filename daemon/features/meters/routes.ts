@@ -9,13 +9,13 @@ const toner = z
     printer: z.string(),
     name: z.string(),
     colors: z.array(z.string()).readonly(),
-    level: z.int().describe("The level in percent on `day`, and the days that it lasts from then."),
+    level: z.int().describe("The level in percent on `day`."),
     day: z.iso.date(),
-    days: z.int().exactOptional(),
-    since: z.iso.date().describe("The day on which the cartridge was first seen, and the pages since."),
-    pages: z.int(),
+    days: z.int().exactOptional().describe("The days that the toner lasts from `day`."),
+    since: z.iso.date().describe("The day on which the cartridge was first seen."),
+    pages: z.int().describe("The pages printed with this cartridge."),
     toOrder: z.boolean(),
-    mailedOn: z.iso.date().exactOptional(),
+    mailedOn: z.iso.date().exactOptional().describe("The day of the mail that asked to order the next one."),
   })
   .meta({ id: "TonerForecast" });
 export type TonerView = z.output<typeof toner>;

@@ -39,7 +39,7 @@ const myOrderView = z
       .describe("In the owner's list, for a quoted order: what quotas would offer of it."),
     offerOnCredit: offerView
       .exactOptional()
-      .describe("The same if the owner's credit pays, whoever is preset to."),
+      .describe("Like `offer`, if the owner's credit pays instead of the preset payer."),
     refusals: z
       .array(
         z.object({ purse, code: z.string(), sentence: z.string(), whereToPay: z.string().exactOptional() }),
@@ -82,7 +82,7 @@ const orderView = myOrderView
     impressions: z.int().exactOptional().describe("Printed sides over all copies."),
     printers: z
       .array(z.string())
-      .describe("Printers that can print the order now, the cheapest faithful one first."),
+      .describe("Printers that can print the order now. The first is the cheapest that prints it unchanged."),
     notes: z
       .array(z.string())
       .describe("What each of them would change in the print, or why no printer can make it."),

@@ -10,11 +10,11 @@ const params = z.object({ login: typedLogin });
 const days = z.int().min(1).max(36_525);
 
 const retentionFields = {
-  titles: days.describe("Titles of printed documents."),
-  history: days.describe("Names in the history of jobs."),
-  log: days.describe("Names in the log and in the audit trail."),
-  money: days.describe("Names in payments and charges."),
-  backups: days.describe("Backups, and data that a restore replaced."),
+  titles: days.describe("Days for which the titles of printed documents are kept."),
+  history: days.describe("Days for which names stay in the history of jobs."),
+  log: days.describe("Days for which names stay in the log and in the audit trail."),
+  money: days.describe("Days for which names stay in payments and charges."),
+  backups: days.describe("Days for which backups, and data that a restore replaced, are kept."),
 };
 
 export const privacyView = z

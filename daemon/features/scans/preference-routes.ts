@@ -4,10 +4,10 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 
 const preferencesView = z
   .object({
-    searchable: z.boolean(),
+    searchable: z.boolean().describe("Whether text recognition makes scans searchable."),
     dropsBlankPages: z.boolean(),
     turnsPages: z.boolean(),
-    prefersCloud: z.boolean(),
+    prefersCloud: z.boolean().describe("Whether the cloud folder replaces the site's default destination."),
     cloud: z
       .object({ kind: z.enum(["nextcloud", "webdav"]), place: z.string() })
       .exactOptional()
@@ -58,10 +58,10 @@ export const preferenceRoutes = defineRoutes("me", {
     permission: "account",
     ...usualSafeguards,
     body: z.strictObject({
-      searchable: choice,
+      searchable: choice.describe("Whether text recognition makes scans searchable."),
       dropsBlankPages: choice,
       turnsPages: choice,
-      prefersCloud: choice,
+      prefersCloud: choice.describe("Whether the cloud folder replaces the site's default destination."),
     }),
     answer: preferencesView,
   },

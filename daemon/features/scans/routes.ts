@@ -29,7 +29,10 @@ const scannerView = z
     title: z.string().exactOptional(),
     address: z.string().exactOptional(),
     terminal: z.string().exactOptional(),
-    escl: z.string().exactOptional(),
+    escl: z
+      .string()
+      .exactOptional()
+      .describe("The URL of its eSCL service, through which a terminal starts scans."),
     mail: z.string().exactOptional(),
     ftp: z.boolean().describe("Whether the scanner has an FTP password."),
     ifax: z.literal(true).exactOptional().describe("The scanner sends Internet faxes through this box."),
@@ -50,8 +53,8 @@ const scanningView = z
         password: z.boolean(),
       })
       .exactOptional(),
-    mailBytes: z.int(),
-    searchable: z.boolean(),
+    mailBytes: z.int().describe("The size of the largest scan that is sent by mail."),
+    searchable: z.boolean().describe("Whether text recognition makes scans searchable."),
     canRecognize: z.boolean().describe("Whether this box has the programs for text recognition."),
     cloudServers: z.array(z.string()),
     recipients: z.array(z.string()),
@@ -79,10 +82,8 @@ const scanView = z
     mailTo: z
       .string()
       .exactOptional()
-      .describe(
-        "The other address that the scan is on its way to, and those that have got it. Only for its owner.",
-      ),
-    sentTo: z.array(z.string()).exactOptional(),
+      .describe("The other address that the scan is on its way to. Only for its owner."),
+    sentTo: z.array(z.string()).exactOptional().describe("The other addresses that have received the scan."),
     recognition: z
       .enum(recognitionStates)
       .exactOptional()
@@ -117,7 +118,7 @@ const kioskScanView = z
     scanners: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
     targets: z.array(target),
     to: target.exactOptional(),
-    mailBytes: z.int(),
+    mailBytes: z.int().describe("The size of the largest scan that is sent by mail."),
     state: z
       .enum(["scanning", "ready", "done", "failed"])
       .exactOptional()
@@ -201,8 +202,13 @@ export const routes = defineRoutes("terminals", {
           password: z.string().max(200).exactOptional(),
         })
         .exactOptional(),
-      mailBytes: z.int().min(100_000).max(50_000_000).exactOptional(),
-      searchable: z.boolean().exactOptional(),
+      mailBytes: z
+        .int()
+        .min(100_000)
+        .max(50_000_000)
+        .exactOptional()
+        .describe("The size of the largest scan that is sent by mail."),
+      searchable: z.boolean().exactOptional().describe("Whether text recognition makes scans searchable."),
       cloudServers: allowList.describe("Allowed WebDAV servers."),
       recipients: allowList.describe("Allowed mail domains and addresses."),
       version: version.exactOptional(),
@@ -222,10 +228,13 @@ export const routes = defineRoutes("terminals", {
       title: optionalText,
       address: optionalText.describe("The scanner's host name or IP address."),
       terminal: z.union([z.literal(""), terminalName]).exactOptional(),
-      escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
+      escl: z
+        .union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)])
+        .exactOptional()
+        .describe("The URL of its eSCL service, through which a terminal starts scans."),
       mail: email.exactOptional(),
       password: z.string().max(200).exactOptional().describe("The scanner's FTP password."),
-      ifax: z.boolean().exactOptional(),
+      ifax: z.boolean().exactOptional().describe("The scanner sends Internet faxes through this box."),
     }),
     answer: scannerView,
   },
@@ -260,14 +269,12 @@ export const routes = defineRoutes("terminals", {
         scanView.extend({
           login: z.string().exactOptional(),
           userName: z.string().exactOptional(),
-          doubt: z
-            .enum(scanDoubts)
-            .exactOptional()
-            .describe(
-              "Why the scan is nobody's, and the logins of its sender and of who was signed in then.",
-            ),
+          doubt: z.enum(scanDoubts).exactOptional().describe("Why the scan has no owner."),
           sender: z.string().exactOptional(),
-          near: z.array(z.string()).exactOptional(),
+          near: z
+            .array(z.string())
+            .exactOptional()
+            .describe("The logins of those who were signed in around that time."),
         }),
       ),
     }),
@@ -308,9 +315,9 @@ export const routes = defineRoutes("terminals", {
       mayWaitAtDesk: z
         .literal(true)
         .exactOptional()
-        .describe("A scan from around the time of the user's sign-in waits for the desk."),
+        .describe("A scan from around the time of the user's sign-in waits for an operator to assign it."),
       targets: z.array(target).describe("The destinations that the signed-in user may choose."),
-      mailBytes: z.int(),
+      mailBytes: z.int().describe("The size of the largest scan that is sent by mail."),
       recipients: z.array(z.string()).describe("The mail domains and addresses to which scans may be sent."),
     }),
   },
@@ -335,7 +342,7 @@ export const routes = defineRoutes("terminals", {
     params,
     body: z.strictObject({
       to: target,
-      address: z.email().max(254).exactOptional().describe("with mail: another recipient."),
+      address: z.email().max(254).exactOptional().describe("With `mail`: another recipient."),
     }),
     answer: scanView,
   },

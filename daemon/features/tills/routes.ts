@@ -43,7 +43,11 @@ const amounts = {
   cheque: amount.exactOptional(),
   card: amount.exactOptional(),
 };
-const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
+const totals = {
+  receipts: z.int(),
+  taken: moneyOut,
+  back: moneyOut.describe("Reversed payments and pay-outs."),
+};
 
 const receiptLine = z.object({
   id: z.string().describe("Id of the payment's row in the ledger."),
@@ -73,13 +77,16 @@ const tillView = z
     here: z.boolean().describe("The till belongs to this box. A till takes money only at its own box."),
     open: z
       .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
-      .exactOptional(),
-    held: forms,
+      .exactOptional()
+      .describe("The cashier's session, while the till is open."),
+    held: forms.describe("What the till should hold, by form of payment."),
     beyond: moneyOut.describe(
       "The amount by which the cash in the till exceeds the till's limit (`mostHeld`).",
     ),
-    mostHeld: moneyOut,
-    mostADay: moneyOut,
+    mostHeld: moneyOut.describe("The most cash that the till may hold. 0 means no limit."),
+    mostADay: moneyOut.describe(
+      "The most money that the till is allowed to take in payments per day. Applies when the till belongs to a box that has no vote in the cluster.",
+    ),
     paysOut: z.boolean(),
     automatic: z
       .boolean()
@@ -133,7 +140,10 @@ const paymentResult = z.object({
     .literal(true)
     .exactOptional()
     .describe("The box is cut off from the cluster, so `balance` may be out of date."),
-  deferred: z.literal(true).exactOptional(),
+  deferred: z
+    .literal(true)
+    .exactOptional()
+    .describe("The money can be spent only once the box is connected again."),
 });
 
 const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>);
@@ -143,7 +153,7 @@ const receipt = z
     receipt: z.string(),
     duplicate: z.boolean(),
     till: z.string(),
-    issuer: z.string().exactOptional(),
+    issuer: z.string().exactOptional().describe("Who issues the receipt."),
     name: z.string(),
     login: z.string(),
     amount: moneyOut,
@@ -168,7 +178,7 @@ const line = z
     at: time,
     by: z.string(),
     byName,
-    line: z.int(),
+    line: z.int().describe("The number of the line in the till's journal."),
     act: z.enum(tillActs),
     receipt: z.string().exactOptional(),
     skipped: z
@@ -178,7 +188,7 @@ const line = z
     login: z.string().exactOptional(),
     reason: z.string().exactOptional(),
     forms: forms.partial().exactOptional(),
-    late: z.literal(true).exactOptional(),
+    late: z.literal(true).exactOptional().describe("The line arrived after its day had been closed."),
     closing: z
       .object({
         span: z.enum(closingSpans),
@@ -187,10 +197,14 @@ const line = z
         last: z.int(),
         ...totals,
         forms,
-        ever: z.object(totals),
+        ever: z.object(totals).describe("Totals since the till was set up."),
       })
-      .exactOptional(),
-    counted: z.object({ at: time, first: z.int(), float: moneyOut, ...totals }).exactOptional(),
+      .exactOptional()
+      .describe("The closing of a day, month or year, from line `first` to line `last`."),
+    counted: z
+      .object({ at: time, first: z.int(), float: moneyOut, ...totals })
+      .exactOptional()
+      .describe("The cashier's session that this count ends. It began at line `first`."),
     difference: moneyOut
       .exactOptional()
       .describe(
@@ -256,7 +270,10 @@ export const routes = defineRoutes("books", {
     permission: "money.add",
     params,
     query: z.strictObject({ search: z.string().trim().min(1).max(100) }),
-    answer: z.object({ people: z.array(person), voucher: voucher.exactOptional() }),
+    answer: z.object({
+      people: z.array(person),
+      voucher: voucher.exactOptional().describe("The voucher whose code was searched for."),
+    }),
   },
   "POST /api/v1/tills/{till}/opening": {
     summary: { en: "Open a till with its float", fr: "Ouvrir une caisse avec son fonds" },
@@ -403,9 +420,14 @@ export const routes = defineRoutes("books", {
     params,
     query: z.strictObject({
       closings: z.stringbool().default(false),
-      before: payment.exactOptional(),
+      before: payment
+        .exactOptional()
+        .describe("For paging: the `next` value returned with the previous page of results."),
       limit: count(1_000).default(100),
     }),
-    answer: z.object({ lines: z.array(line), next: z.string().exactOptional() }),
+    answer: z.object({
+      lines: z.array(line),
+      next: z.string().exactOptional().describe("The cursor for the next page; absent on the last one."),
+    }),
   },
 });

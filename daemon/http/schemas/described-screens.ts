@@ -4,6 +4,7 @@ import { layouts } from "#domain/jobs/document.ts";
 import { finishings } from "#domain/jobs/options/finishings.ts";
 import { omittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { sizeOutcomes } from "#domain/jobs/paper/size-change.ts";
+import { wayNames } from "#domain/jobs/release-step.ts";
 import { noticeEvents } from "#domain/reports/user-notification.ts";
 import {
   facts,
@@ -19,37 +20,92 @@ import { coinValues, copyingScreen, copyOffer, receiptScreen } from "./walk-up-s
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);
 
-const payer = z.object({ pays: purseStanding.exactOptional(), keys: optionalString }).exactOptional();
+const payer = z
+  .object({
+    pays: purseStanding.exactOptional(),
+    keys: optionalString.describe("The keys that change the payer."),
+  })
+  .exactOptional();
 
-const listedJob = z.object({
-  paidBy: purseStanding.exactOptional(),
-  job: z.string(),
-  title: z.string(),
-  chosen: z.boolean(),
-  impressions: optionalInt,
-  color: z.boolean(),
-  copies: z.int(),
-  printer: optionalString,
-  price: optionalMoney,
-  offer: offerView.exactOptional(),
-  refusal: refusal.exactOptional(),
-  stopped: z.array(z.string()).exactOptional(),
-  leavesOut: z.array(z.enum(omittedOptions)).exactOptional(),
-  resized: z
-    .array(
-      z.object({ outcome: z.enum(sizeOutcomes), from: z.string(), to: z.string(), percent: optionalInt }),
-    )
-    .exactOptional(),
-  away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
-  ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
-  ruledActivity: z.string().exactOptional(),
-  nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
-  checking: z.boolean(),
-  twoSided: optionalFlag,
-  sentTwice: optionalFlag,
-  colorEstimated: optionalFlag,
-  lock: z.enum(["document", "pin"]).exactOptional(),
-});
+const ruledChanges = z.array(z.enum(["black", "two-sided", "confidential", "watermark"]));
+
+const rest = z
+  .object({
+    printer: z.string(),
+    page: optionalInt,
+    copy: optionalInt,
+    suggested: optionalFlag.describe(
+      "Set until a person has chosen the page, if the printer did not prove it.",
+    ),
+    mayComeOut: optionalFlag.describe("Set if the first printer did not confirm the cancellation."),
+  })
+  .describe("Where a print stopped, and the page and copy at which its rest begins.");
+
+const reflow = z
+  .object({
+    pages: z.object({ stated: z.int(), counted: z.int() }).exactOptional(),
+    replacedFont: optionalFlag,
+    linkedPicture: optionalFlag,
+  })
+  .describe("Why an office document may look different from its original.");
+
+const listedJob = z
+  .object({
+    paidBy: purseStanding.exactOptional(),
+    job: z.string(),
+    title: z.string(),
+    chosen: z.boolean(),
+    owner: optionalString.describe("Set for somebody else's document."),
+    impressions: optionalInt,
+    color: z.boolean(),
+    copies: z.int(),
+    printer: optionalString,
+    price: optionalMoney,
+    offer: offerView.exactOptional(),
+    refusal: refusal.exactOptional(),
+    stopped: z
+      .array(z.string())
+      .exactOptional()
+      .describe("Why its printer cannot print now, as IPP keywords."),
+    leavesOut: z
+      .array(z.enum(omittedOptions))
+      .exactOptional()
+      .describe("Options that its printer will not apply."),
+    resized: z
+      .array(
+        z.object({ outcome: z.enum(sizeOutcomes), from: z.string(), to: z.string(), percent: optionalInt }),
+      )
+      .exactOptional(),
+    away: z
+      .object({ box: z.string(), seenAt: time.exactOptional() })
+      .exactOptional()
+      .describe("The box that holds the document is unreachable."),
+    ruled: ruledChanges
+      .exactOptional()
+      .describe("Changes that the print rules make to the job at this printer."),
+    ruledActivity: optionalString.describe(
+      "The activity (a project or cost centre) to which a print rule charges the job.",
+    ),
+    nearest: z
+      .object({ printer: z.string(), price: moneyOut, here: z.boolean(), inPart: optionalFlag })
+      .exactOptional()
+      .describe("Another printer for the job. `here`: at this terminal. `inPart`: it omits an option."),
+    checking: z.boolean().describe("The document is still being inspected."),
+    twoSided: optionalFlag,
+    sentTwice: optionalFlag,
+    colorEstimated: optionalFlag,
+    reflow: reflow.exactOptional(),
+    rest: rest.exactOptional(),
+    lock: z
+      .enum(["document", "pin"])
+      .exactOptional()
+      .describe("What the owner must enter before the job prints: the document's password or the job's PIN."),
+  })
+  .meta({ id: "KioskJob" });
+
+const printerChoices = z.array(
+  z.object({ printer: z.string(), price: optionalMoney, refusal: refusal.exactOptional() }),
+);
 
 const order = z
   .object({
@@ -59,21 +115,70 @@ const order = z
     total: moneyOut,
     missing: optionalMoney,
     repriced: z.boolean(),
-    printers: z.array(
-      z.object({ printer: z.string(), price: optionalMoney, refusal: refusal.exactOptional() }),
-    ),
+    printers: printerChoices,
   })
+  .describe("What the print key would print now.")
+  .meta({ id: "KioskOrder" })
   .exactOptional();
+
+const ticket = z
+  .object({
+    tray: optionalString,
+    paperType: optionalString,
+    outputBin: optionalString,
+    orientation: optionalString,
+    scaling: optionalString,
+    uncollated: optionalFlag,
+    finishing: z.enum(finishings).exactOptional(),
+    finishes: z.array(z.string()).exactOptional(),
+    copies: z.int(),
+    sides: z.string(),
+    color: z.string(),
+    numberUp: z.int(),
+    booklet: optionalFlag,
+    pageRanges: z.array(z.array(z.int())).exactOptional(),
+    media: optionalString,
+    quality: optionalInt,
+    asSent: optionalFlag,
+    confidential: optionalFlag,
+    resumeAt: z.object({ copy: z.int(), page: z.int(), suggested: optionalFlag }).exactOptional(),
+    pagePapers: z.array(z.object({ from: z.int(), to: z.int(), media: z.string() })).exactOptional(),
+  })
+  .describe("The job's print options after the change.");
+
+const way = z.object({
+  change: z.object({
+    way: z.enum(wayNames),
+    ticket: ticket.exactOptional(),
+    copies: optionalInt,
+    pages: optionalInt,
+    purse: purse.exactOptional(),
+    title: optionalString,
+    isOffered: optionalFlag,
+    missing: optionalMoney,
+    tills: z.array(z.string()).exactOptional(),
+    machine: optionalFlag.describe("A terminal takes coins or bank cards."),
+    online: z.boolean().exactOptional(),
+  }),
+  key: optionalString,
+  price: moneyOut,
+  offer: offerView.exactOptional(),
+  impressions: optionalInt,
+});
 
 const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: optionalFlag });
 
 const options = z.object({
   copies: z.int(),
-  offers: z.enum(["color", "black"]).exactOptional(),
+  offers: z.enum(["color", "black"]).exactOptional().describe("The change of colour that the screen offers."),
   color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
   sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
   otherPrinter: z.boolean(),
   finishing: z.enum(finishings).exactOptional(),
+  finishings: z.array(z.enum(finishings)).exactOptional(),
+  otherColorPrice: optionalMoney.describe("The price in black of a job in colour, and the reverse."),
+  sheets: optionalInt,
+  payers: z.array(purseStanding).exactOptional(),
   pages: optionalString,
   layout: z.enum(layouts).exactOptional(),
   printOptions: z.array(choiceEntry).exactOptional(),
@@ -86,7 +191,8 @@ const endedJob = z.object({
   impressions: optionalInt,
   charged: optionalMoney,
   refunded: optionalMoney,
-  waits: z.boolean(),
+  waits: z.boolean().describe("The job is still held."),
+  rest: rest.exactOptional(),
   reasons: z.array(z.string()).exactOptional(),
   review: optionalString,
   problem: problem.exactOptional(),
@@ -95,15 +201,16 @@ const endedJob = z.object({
 const progress = {
   title: z.string(),
   printer: z.string(),
-  place: z.int(),
+  place: z.int().describe("Its position, out of `of`."),
   of: z.int(),
   expected: z.int(),
   impressions: optionalInt,
   progress: z.enum(["waiting", "sending", "printing", "stopped"]).exactOptional(),
-  ahead: optionalInt,
+  ahead: optionalInt.describe("The number of jobs that print first."),
   reasons: z.array(z.string()),
   stopping: z.boolean(),
-  keeps: optionalFlag,
+  keeps: optionalFlag.describe("The printer may still print the rest."),
+  resumable: optionalFlag.describe("The print can be finished at another printer."),
 };
 
 const message = z.object({
@@ -113,7 +220,8 @@ const message = z.object({
   notice: z.enum(["info", "confirm"]),
   title: optionalString,
   job: optionalString,
-  credited: optionalFlag,
+  credited: optionalFlag.describe("The credit that was lacking has been added since."),
+  printer: optionalString,
   impressions: optionalInt,
   amount: optionalMoney,
   refunded: optionalMoney,
@@ -127,33 +235,48 @@ const backgroundJob = z.object({
   expected: z.int(),
   stopped: z.boolean(),
 });
-const atPrinters = { printers: z.array(z.string()), behind: z.array(backgroundJob).exactOptional() };
+const atPrinters = {
+  printers: z.array(z.string()),
+  behind: z
+    .array(backgroundJob)
+    .exactOptional()
+    .describe("Prints that continue after their users have left."),
+};
 const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
 const copied = z.object({
   pages: z.int(),
   amount: moneyOut,
   offered: optionalFlag,
+  obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off"]).exactOptional(),
+  refusal: refusal.exactOptional(),
   left: optionalMoney,
   missing: optionalMoney,
   missingForColor: optionalMoney,
 });
 const person = {
   person: z.string(),
-  at: z.array(z.string()).exactOptional(),
+  at: z.array(z.string()).exactOptional().describe("The printers that the selected jobs would go to."),
   credit: optionalMoney,
   usable: usableAmount,
   debt: optionalMoney,
   coins: coins.exactOptional(),
-  cards: optionalFlag,
+  cards: optionalFlag.describe("A bank card can pay."),
   slot: coinValues.exactOptional(),
   takesPhones: optionalFlag,
   visitor: optionalFlag,
   visitorLanguage: z.string().exactOptional(),
   takesCoins: z.literal(true).exactOptional(),
   copied: copied.exactOptional(),
+  copier: z
+    .object({ key: optionalString, pays: purseStanding.exactOptional() })
+    .exactOptional()
+    .describe("The key that opens the copier, and who pays there."),
+  order,
 };
 const personAndTitle = { ...person, title: z.string() };
 const stateField = <const S extends string>(name: S) => ({ state: z.literal(name) });
+const digitCount = z.int().describe("How many digits have been typed.");
+const takesCard = optionalFlag.describe("Showing the card again confirms.");
 const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
 
 const plainScreens = [
@@ -165,20 +288,25 @@ const plainScreens = [
     terminal: z.string(),
     cutOff: optionalFlag,
     photocopySuspended: optionalFlag,
-    sellsCards: optionalMoney,
+    sellsCards: optionalMoney.describe("The price of a new card."),
     photocopy: copyOffer.exactOptional(),
   }),
   z.object({ ...stateField("identify"), ...atPrinters, queue: z.string() }),
-  z.object({ ...stateField("code"), digits: z.int(), voucher: optionalMoney, copies: optionalFlag }),
+  z.object({ ...stateField("code"), digits: digitCount, voucher: optionalMoney, copies: optionalFlag }),
   z.object(stateField("checking")),
-  z.object({ ...stateField("pin"), digits: z.int(), problem: problem.exactOptional() }),
+  z.object({
+    ...stateField("pin"),
+    digits: digitCount,
+    takesPassword: optionalFlag,
+    problem: problem.exactOptional(),
+  }),
   z.object({ ...stateField("message"), problem }),
   z.object({ ...stateField("opening"), ...person }),
   z.object({
     ...stateField("told"),
     ...person,
     message,
-    place: z.int(),
+    place: z.int().describe("Its position, out of `of`."),
     of: z.int(),
     busy: z.boolean(),
     jobs: z.int(),
@@ -189,35 +317,46 @@ const plainScreens = [
     rows: z.array(listedJob),
     jobs: z.int(),
     allRows: z.array(listedJob).exactOptional(),
-    order,
-    unlisted: z.int(),
+    unlisted: z.int().describe("The number of jobs that are too many to list."),
     payer,
     chosen: z.int(),
     choosable: z.int(),
     total: moneyOut,
     page: z.int(),
     pages: z.int(),
-    unchosen: optionalFlag,
+    unchosen: optionalFlag.describe("Print was pressed with nothing selected."),
+    prepays: optionalFlag,
+    kept: z
+      .object({ key: optionalString, documents: z.array(z.object({ job: z.string(), title: z.string() })) })
+      .exactOptional()
+      .describe("Printed documents that can be printed again."),
+    forCopies: optionalFlag,
   }),
   z.object({
     ...stateField("job"),
     ...person,
     row: listedJob,
-    order,
     payer,
     options,
-    more: optionalFlag,
+    more: optionalFlag.describe("Further options do not fit on the screen."),
+    ways: z.array(way).exactOptional().describe("Changes after which a refused job would print."),
     missing: optionalMoney,
     repriced: z.boolean(),
-    takesCard: optionalFlag,
+    takesCard,
   }),
-  z.object({ ...stateField("copies"), ...personAndTitle, now: z.int(), digits: z.string() }),
+  z.object({
+    ...stateField("copies"),
+    ...personAndTitle,
+    now: z.int().describe("The number that applies if nothing is typed."),
+    digits: z.string(),
+  }),
   z.object({
     ...stateField("pages"),
     ...personAndTitle,
-    now: z.int(),
+    now: z.int().describe("The number that applies if nothing is typed."),
     digits: z.string(),
     from: optionalInt,
+    resume: z.object({ asks: z.enum(["copy", "page"]), rest }).exactOptional(),
   }),
   z.object({
     ...stateField("choices"),
@@ -232,7 +371,7 @@ const plainScreens = [
     ...stateField("secret"),
     ...personAndTitle,
     lock: z.enum(["document", "pin"]),
-    digits: z.int(),
+    digits: digitCount,
     busy: z.boolean(),
     problem: problem.exactOptional(),
   }),
@@ -241,6 +380,7 @@ const plainScreens = [
     ...person,
     choices: z.array(purseStanding),
     chosen: purse.exactOptional(),
+    hasMore: optionalFlag,
     copies: optionalFlag,
     page: z.int(),
     pages: z.int(),
@@ -248,17 +388,20 @@ const plainScreens = [
   z.object({
     ...stateField("basket"),
     ...person,
+    stop: z
+      .object({ printer: z.string(), expected: z.int(), impressions: z.int(), charged: moneyOut })
+      .exactOptional()
+      .describe("The stopped print that has left these rows."),
     payer,
     rows: z.array(listedJob),
     total: moneyOut,
     impressions: z.int(),
     missing: optionalMoney,
-    order,
-    covered: covered.exactOptional(),
+    covered: covered.exactOptional().describe("The part that the credit covers."),
     otherPrinter: z.boolean(),
     repriced: z.boolean(),
-    takesCard: optionalFlag,
-    digitsChoose: optionalFlag,
+    takesCard,
+    digitsChoose: optionalFlag.describe("The digit keys select jobs."),
   }),
   z.object({
     ...stateField("change"),
@@ -280,11 +423,19 @@ const plainScreens = [
   z.object({ ...stateField("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
   z.object({ ...stateField("notice"), ...person, problem, jobs: z.int() }),
   z.object({ ...stateField("releasing"), ...person, ...progress }),
-  z.object({ ...stateField("stopped"), ...person, ...progress, mayStop: z.boolean() }),
+  z.object({
+    ...stateField("stopped"),
+    ...person,
+    ...progress,
+    mayStop: z.boolean(),
+    others: z.array(z.string()).exactOptional().describe("The printers at which the print can be finished."),
+    restPrices: printerChoices.exactOptional(),
+  }),
   z.object({
     ...stateField("question"),
     ...personAndTitle,
     text: z.string(),
+    price: optionalMoney,
     copies: optionalFlag,
     choices: z.array(z.string()).exactOptional(),
     total: optionalInt,
@@ -299,7 +450,7 @@ const plainScreens = [
     total: moneyOut,
     effect: z
       .object({
-        becomes: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])),
+        becomes: ruledChanges,
         activity: z.string().exactOptional(),
       })
       .exactOptional(),
@@ -314,14 +465,27 @@ const plainScreens = [
     refunded: moneyOut,
     waiting: z.int(),
     copies: optionalFlag,
-    sealed: optionalFlag,
+    seconds: z.int().describe("Seconds until the session ends."),
+    sealed: optionalFlag.describe("The waiting documents stay hidden until the card is shown again."),
   }),
 ] as const;
 
-/**
- * The schema of a kiosk's countdown screen. It is shown over another screen (`under`), which is never itself
- * a countdown.
- */
-const countdown = z.object({ ...stateField("countdown"), seconds: z.int(), under: z.union(plainScreens) });
+/** Each has a name such as `PriceChangedScreen`, so that the countdown refers to it instead of repeating it. */
+const namedScreens = plainScreens.map((screen) => {
+  const name = screen.shape.state.value.replaceAll(/(?:^|-)(.)/g, (_, letter: string) =>
+    letter.toUpperCase(),
+  );
+  return screen.meta({ id: `${name}Screen` });
+});
 
-export const describedScreen = z.union([...plainScreens, countdown]);
+const countdown = z.object({
+  ...stateField("countdown"),
+  seconds: z.int(),
+  under: z.union(namedScreens).describe("The screen that the countdown covers."),
+});
+
+export const describedScreen = z
+  .union([...namedScreens, countdown])
+  .describe(
+    "What the terminal shows. It never contains a secret, nor the digits of a code that is being typed.",
+  );

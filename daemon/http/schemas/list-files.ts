@@ -20,9 +20,14 @@ export const needsApproval = z
   .describe("Set in a preview if the import will wait for a second administrator.");
 
 export const listColumns = <Field extends z.ZodEnum>(field: Field) =>
-  z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() }));
+  z.array(
+    z.object({
+      head: z.string().describe("The column's heading."),
+      field: field.exactOptional(),
+      example: z.string(),
+    }),
+  );
 
-/** Names the field of each column, in order, such as `login,name,,card`. Without it, the headers decide. */
 export const columnChoice = <Field extends string>(
   fields: readonly Field[],
   form = /^[A-Za-z0-9]*(,[A-Za-z0-9]*)*$/,
@@ -32,4 +37,7 @@ export const columnChoice = <Field extends string>(
     .max(1000)
     .regex(form)
     .transform((text) => text.split(",").map((name) => fields.find((field) => field === name)))
-    .exactOptional();
+    .exactOptional()
+    .describe(
+      "Names the field of each column, in order, such as `login,name,,card`. Without it, the headers decide.",
+    );

@@ -20,7 +20,7 @@ const searchAndCursor = {
     .string()
     .max(maxCursorLength)
     .exactOptional()
-    .describe("opaque cursor: the previous page's `next`, requested with the same sort."),
+    .describe("Opaque cursor: the previous page's `next`, requested with the same sort."),
 };
 
 /** Query parameters for a list that is returned in full unless the request has one of them. */

@@ -71,15 +71,16 @@ export const priceName = name.transform((value) => value as PriceName);
 export const profileName = name;
 export const terminalName = name.transform((value) => value as TerminalName);
 
+/**
+ * A user group's name, such as student or staff. It cannot contain `,` or `=`, because those are the
+ * separators when someone types a list of groups with their price factors.
+ */
 export const groupName = z
   .string()
   .trim()
   .min(1)
   .max(64)
-  .regex(/^[^,=]+$/)
-  .describe(
-    "A user group's name, such as student or staff. It cannot contain `,` or `=`, because those are the separators when someone types a list of groups with their price factors.",
-  );
+  .regex(/^[^,=]+$/);
 export const groupNames = z.array(groupName).max(maxOwnGroups);
 
 const optionalUnitName = text.exactOptional();
@@ -100,14 +101,12 @@ const budgetName = z.templateLiteral([
 /** Who pays for a job. */
 export const purse: z.ZodType<Purse, Purse> = z
   .union([z.enum(["credit", "establishment"]), budgetName])
-  .describe("`credit`, `establishment`, or a budget: `department:NAME`, `activity:NAME`.");
+  .describe(
+    "Who pays: the user's `credit`, the `establishment`, or a budget: `department:NAME`, `activity:NAME`.",
+  );
 
-export const login = z
-  .string()
-  .overwrite(normalizeLogin)
-  .min(1)
-  .max(maxLoginLength)
-  .describe("A login, normalised to its stored form.");
+/** A login, normalised to its stored form. */
+export const login = z.string().overwrite(normalizeLogin).min(1).max(maxLoginLength);
 
 export const typedLogin = z
   .string()
@@ -125,7 +124,7 @@ const laterPartId = z.string().regex(/^[0-9a-f-]{36}(-rest[1-9]\d?(-late)?|-late
 export const jobId = z
   .union([z.uuid(), laterPartId])
   .transform((id) => id as JobId)
-  .describe("The id of a job, or of a later part of a job that stopped (`daemon/domain/jobs/job-parts.ts`).");
+  .describe("The id of a job, or of a later part of a job that stopped.");
 
 export const jobRef = z
   .union([
@@ -176,8 +175,8 @@ export const cardView = z
   .object({
     id: z.string(),
     ends: z.string().exactOptional(),
-    addedAt: z.int().exactOptional(),
-    endsAt: z.int().exactOptional(),
+    addedAt: z.int().exactOptional().describe("In milliseconds since 1970."),
+    endsAt: z.int().exactOptional().describe("In milliseconds since 1970."),
   } satisfies ShapeOf<UserCard>)
   .describe(
     "A user's card as that user sees it. `ends` holds the last characters of the card number. `endsAt` is the time at which a temporarily lent card expires.",
@@ -189,13 +188,7 @@ export const digits = z
   .regex(/^\d{4,16}$/)
   .describe("A code or a PIN.");
 
-export const jobSecret = z
-  .string()
-  .min(1)
-  .max(256)
-  .describe(
-    "The PIN or password of a locked job. The limit allows any real password, but not one so long that checking it is slow.",
-  );
+export const jobSecret = z.string().min(1).max(256).describe("The PIN or password of a locked job.");
 
 /** A positive integer in a query string. */
 export const count = (max: number) => z.coerce.number().int().min(1).max(max);
@@ -262,7 +255,12 @@ export const shareStanding = z
   );
 
 export const usableAmount = z
-  .object({ amount: moneyOut, reason: z.enum(usableReasons) })
+  .object({
+    amount: moneyOut,
+    reason: z
+      .enum(usableReasons)
+      .describe("`cut-off`: this box is. `box-away`: a box that does not answer holds a part of the credit."),
+  })
   .exactOptional()
   .describe("What can be spent at this box now, if that is not `credit`.");
 
@@ -275,7 +273,10 @@ export const purseStanding = z
     usable: usableAmount,
     share: shareStanding.exactOptional(),
   } satisfies ShapeOf<PurseStanding>)
-  .describe("A purse with the title of its budget. `spendable` is absent where there is no limit.");
+  .describe(
+    "A payer: the user's credit, the establishment or a budget. `spendable` is absent where there is no limit.",
+  )
+  .meta({ id: "PurseStanding" });
 
 export const byName = z
   .string()

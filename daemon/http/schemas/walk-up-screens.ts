@@ -7,7 +7,10 @@ import { moneyOut } from "./shapes.ts";
 
 const optionalFlag = z.literal(true).exactOptional();
 
-export const coinValues = z.object({ taken: z.array(moneyOut), given: z.array(moneyOut) });
+export const coinValues = z.object({
+  taken: z.array(moneyOut).describe("The coins and notes that it takes now."),
+  given: z.array(moneyOut).describe("The coins that it can give back now."),
+});
 
 export const copyOffer = z.object({
   mono: moneyOut,
@@ -15,21 +18,21 @@ export const copyOffer = z.object({
   pagesPerA3: z.int().exactOptional(),
   runsOn: z.int(),
   coins: coinValues.exactOptional(),
-  cards: optionalFlag,
-  phone: z.string().exactOptional(),
+  cards: optionalFlag.describe("A bank card can pay."),
+  phone: z.string().exactOptional().describe("The address of the page on which a phone pays."),
 });
 
 export const copyingScreen = z.object({
   state: z.literal("copying"),
   offer: copyOffer.exactOptional(),
   left: moneyOut,
-  change: moneyOut,
-  cardAmounts: z.array(moneyOut),
+  change: moneyOut.describe("What leaving would return."),
+  cardAmounts: z.array(moneyOut).describe("The amounts that the digit keys pay by bank card."),
   declined: optionalFlag,
 });
 
 export const visitReceipt = z.object({
-  number: z.int(),
+  number: z.int().describe("The ledger's number of the visit's last row."),
   pages: z.int(),
   total: moneyOut,
   returned: moneyOut.describe("The change that was given in coins."),
@@ -38,8 +41,13 @@ export const visitReceipt = z.object({
 
 const ending = z.object({
   receipt: visitReceipt.extend({ link: z.string() }).exactOptional(),
-  kept: moneyOut.exactOptional(),
-  unsettled: z.object({ code: z.string().exactOptional() }).exactOptional(),
+  kept: moneyOut
+    .exactOptional()
+    .describe("The credit that stays with a visitor who has a page on their phone."),
+  unsettled: z
+    .object({ code: z.string().exactOptional() })
+    .exactOptional()
+    .describe("Set if a fault prevented the change. The desk finds the visit by `code`."),
 } satisfies ShapeOf<VisitEnding>);
 
 export const receiptScreen = z.object({

@@ -11,6 +11,7 @@ import { type Api, startApi } from "#http/api-listeners.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type FakeBox, fakeBox } from "#test/fakes/api/api-box.ts";
 import { webAppOf } from "#test/fakes/api/api-parts.ts";
+import { checkOwnAnswers } from "#test/runner/answer-check.ts";
 
 export type Endpoint =
   | { readonly socketPath: string }
@@ -171,6 +172,7 @@ export async function startTestApi(
 ): Promise<ServedBox> {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   prepare(box);
+  checkOwnAnswers();
   const api = await startApi(box.deps, webAppOf(box.deps), {
     data,
     http: { host: "127.0.0.1", port: 0 },

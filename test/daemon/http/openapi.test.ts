@@ -80,14 +80,42 @@ type Plain<T> = T extends string | number | boolean | undefined
     ? Plain<Item>[]
     : { -readonly [K in keyof T]: Plain<T[K]> };
 
+/** The paths of the fields that a value can have and that its schema lacks. */
+type Undescribed<Value, Described, Path extends string = ""> = Value extends
+  | string
+  | number
+  | boolean
+  | undefined
+  ? never
+  : Value extends (infer Item)[]
+    ? Undescribed<Item, Described extends readonly (infer Other)[] ? Other : never, Path>
+    : {
+        [K in keyof Value & string]-?: [FieldOf<Value, Described, K>] extends [never]
+          ? `${Path}.${K}`
+          : Undescribed<Value[K], FieldOf<Value, Described, K>, `${Path}.${K}`>;
+      }[keyof Value & string];
+
+/** The type of a field in those choices of a union that accept the value. */
+type FieldOf<Value, Choice, K> = Choice extends object
+  ? Value extends Choice
+    ? Choice[K & keyof Choice]
+    : never
+  : never;
+
+type DescribedRow = z.input<typeof documentedSchemas.Row>;
+type DescribedScreen = z.input<typeof documentedSchemas.KioskScreen>;
+type PlainScreen = Plain<Exclude<Screen, { state: "countdown" }>>;
+
+// Ledger rows and kiosk screens are sent as they are, so this file compiles only if their schemas accept every
+// value and name every field. A first batch never has a first batch of its own.
+((row: Plain<Row>) => row) satisfies (row: Plain<Row>) => DescribedRow;
+((screen: PlainScreen) => screen) satisfies (screen: PlainScreen) => DescribedScreen;
+((path: Undescribed<Plain<Row>, DescribedRow>) => path) satisfies (
+  path: never,
+) => ".evidence.firstBatch.firstBatch";
+((path: Undescribed<PlainScreen, DescribedScreen>) => path) satisfies (path: never) => never;
+
 test("every schema in the OpenAPI document declares a type, every array its items and every object its fields", () => {
-  // Compile-time check that the OpenAPI schemas describe everything in the TypeScript types of ledger rows
-  // and terminal screens.
-  const rows: (row: Plain<Row>) => z.input<typeof documentedSchemas.Row> = (row) => row;
-  const screens: (
-    screen: Plain<Exclude<Screen, { state: "countdown" }>>,
-  ) => z.input<typeof documentedSchemas.KioskScreen> = (screen) => screen;
-  assert.deepEqual([rows.length, screens.length], [1, 1]);
   const holds = new Set(["type", "$ref", "anyOf", "oneOf", "allOf", "enum", "const"]);
   const look = (schema: Schema, at: string): void => {
     assert.ok(
@@ -113,6 +141,24 @@ test("every schema in the OpenAPI document declares a type, every array its item
       for (const { content } of [...(requestBody ? [requestBody] : []), ...Object.values(responses)])
         for (const [type, { schema }] of Object.entries(content)) look(schema, `${path} ${type}`);
     }
+});
+
+test("no answer in the OpenAPI document admits a field that it does not name", () => {
+  const open: string[] = [];
+  const answers = Object.values(document.paths).flatMap((methods) =>
+    Object.values(methods).map((one) => one.responses),
+  );
+  JSON.stringify([answers, document.components.schemas], (_key, schema?: Schema) => {
+    if (
+      schema?.type === "object" &&
+      schema.properties &&
+      !schema.anyOf &&
+      schema.additionalProperties !== false
+    )
+      open.push(Object.keys(schema.properties).join());
+    return schema;
+  });
+  assert.deepEqual(open, []);
 });
 
 test("OpenAPI describes a document upload as a raw file in a supported format", () => {

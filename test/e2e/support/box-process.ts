@@ -1,6 +1,6 @@
 // Starts a real box in its own process, as an operator does, and provides helpers that use its public
 // interfaces.
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -24,7 +24,8 @@ import { operations } from "#ipp-protocol/codes.ts";
 import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { freePort } from "#test/fakes/free-port.ts";
-import { boxProgram } from "#test/runner/box-program.ts";
+import { checkAnswersOf } from "#test/runner/answer-check.ts";
+import { answerPipeOption, boxProgram } from "#test/runner/box-program.ts";
 import { DeadlineError, until, watchForDeath } from "#test/runner/deadline.ts";
 
 /**
@@ -34,6 +35,9 @@ import { DeadlineError, until, watchForDeath } from "#test/runner/deadline.ts";
 const startMs = 90_000;
 /** Timeout for sending a streamed document, which may be gigabytes long and compete with a benchmark. */
 const longMs = 900_000;
+
+/** A benchmark measures the box as it is delivered, so its answers are not checked. */
+const isBenchmark = /test\/bench\/(?!.*\.test\.ts$)/.test(process.argv[1] ?? "");
 
 /** Settings for one terminal named hall at a printer named hall, with simulated devices. */
 export const hallConfig = `version: 1
@@ -128,11 +132,14 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
     listen = { http: `127.0.0.1:${await freePort()}`, ipp: `127.0.0.1:${await freePort()}` },
   } = options;
   const doors = ["--data", data, "--config", config, "--http", listen.http, "--ipp", listen.ipp];
-  const line = [...under, process.execPath, program, "run", ...doors, ...args];
+  // Another release has another schema.
+  const checking = program === boxProgram() && !isBenchmark ? [answerPipeOption()] : [];
+  const line = [...under, process.execPath, ...checking, program, "run", ...doors, ...args];
   const child = spawn(line[0] as string, line.slice(1), {
-    stdio: ["ignore", "pipe", "pipe"],
+    stdio: ["ignore", "pipe", "pipe", "pipe"],
     env: { ...process.env, ...options.env },
-  });
+  }) as ChildProcessWithoutNullStreams;
+  checkAnswersOf(child);
   const stderrChunks: string[] = [];
   killAfterTests(child, () => stderrChunks.join(""));
   child.stderr.setEncoding("utf8").on("data", (text: string) => stderrChunks.push(text));

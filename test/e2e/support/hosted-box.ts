@@ -5,7 +5,8 @@ import { writeFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { freePort } from "#test/fakes/free-port.ts";
-import { hostProgram } from "#test/runner/box-program.ts";
+import { checkAnswersOf } from "#test/runner/answer-check.ts";
+import { answerPipeOption, hostProgram } from "#test/runner/box-program.ts";
 import { roomyHeap } from "#test/runner/test-process.ts";
 import type { HostAnswer, HostRequest } from "./box-host.ts";
 import { connectToBox, hallConfig, killAfterTests, newDirectory, type TestBox } from "./box-process.ts";
@@ -45,9 +46,10 @@ class Host {
   #last = 0;
 
   constructor() {
-    this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], {
-      stdio: ["ignore", "ignore", "pipe", "ipc"],
+    this.#child = spawn(process.execPath, [...roomyHeap, answerPipeOption(), hostProgram()], {
+      stdio: ["ignore", "ignore", "pipe", "pipe", "ipc"],
     });
+    checkAnswersOf(this.#child);
     killAfterTests(this.#child, () => this.#output);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {

@@ -87,7 +87,8 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       return () => readers.delete(listener);
     },
     *dump() {
-      for (const row of world.rows) yield JSON.stringify(row);
+      // A row has an `index` only on its way to the ledger.
+      for (const row of world.rows) yield JSON.stringify({ ...row, index: undefined });
     },
     verify: async () => {
       const broken = world.rows.find(

@@ -32,8 +32,10 @@ export const backupRoutes = defineRoutes("box", {
     answer: z.object({
       file: z.string(),
       bytes: z.int(),
-      authority: z.string(),
-      key: z.string().exactOptional(),
+      authority: z
+        .string()
+        .describe("SHA-256 fingerprint of the backup's signer; absent in backups of older Quoin releases."),
+      key: z.string().exactOptional().describe("The generated key, if no passphrase was given."),
     }),
   },
 });

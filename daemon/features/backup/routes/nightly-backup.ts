@@ -10,10 +10,10 @@ const nightlyBackup = z
   .object({
     plan: z
       .object({
-        at: timeOfDay,
+        at: timeOfDay.describe("The time of day, as HH:MM."),
         folder: z.string(),
         user: z.string().exactOptional().describe("User name on the file server."),
-        keep: z.int(),
+        keep: z.int().describe("How many backups are kept."),
         sameDisk: z
           .boolean()
           .describe(
@@ -26,7 +26,10 @@ const nightlyBackup = z
       .exactOptional()
       .describe("The schedule and destination; absent if nightly backups are off."),
     defaults: z
-      .object({ at: timeOfDay, keep: z.int() })
+      .object({
+        at: timeOfDay.describe("The time of day, as HH:MM."),
+        keep: z.int().describe("How many backups are kept."),
+      })
       .describe("What a new plan gets unless it names other values."),
     version: version.describe("Version of the plan; 0 if there is none."),
     running: z.boolean(),
@@ -35,9 +38,14 @@ const nightlyBackup = z
       .exactOptional()
       .describe("The last successful backup. `files` is the number of backups in the folder."),
     failure: z
-      .object({ at: time, problem: z.string(), sentence: z.string(), remedy: z.string() })
+      .object({
+        at: time,
+        problem: z.string().describe("The code of the failure."),
+        sentence: z.string(),
+        remedy: z.string(),
+      })
       .exactOptional()
-      .describe("Failure of the last try."),
+      .describe("Why the last attempt failed."),
   })
   .meta({ id: "NightlyBackup" });
 export type NightlyBackupView = z.output<typeof nightlyBackup>;
@@ -63,14 +71,14 @@ export const nightlyBackupRoutes = defineRoutes("box", {
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
-      at: timeOfDay.exactOptional(),
+      at: timeOfDay.exactOptional().describe("The time of day, as HH:MM."),
       folder: longText.exactOptional().describe("An absolute local path, or `//server/share/folder`."),
       user: text.exactOptional(),
       password: z.string().max(256).exactOptional(),
       passphrase: passphrase
         .exactOptional()
         .describe("Encrypts each backup. If omitted, the current passphrase is kept."),
-      keep: z.int().min(1).max(maxBackupsKept).exactOptional(),
+      keep: z.int().min(1).max(maxBackupsKept).exactOptional().describe("How many backups are kept."),
       version: version.exactOptional(),
     }),
     answer: nightlyBackup.extend({ key: z.string().exactOptional() }),

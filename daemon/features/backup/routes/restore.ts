@@ -21,10 +21,7 @@ const restoreView = z
       .describe(
         "Names of the other boxes in the backup's cluster. Each must rejoin with a token, or be removed.",
       ),
-    replaces: z
-      .string()
-      .exactOptional()
-      .describe("Name of the box of that cluster whose post this one takes."),
+    replaces: z.string().exactOptional().describe("Name of the box of that cluster that this one replaces."),
     box: z
       .object({ id: z.string(), name: z.string(), same: z.boolean() })
       .describe("The box that made the backup; `same` is true if it is this box."),
@@ -65,7 +62,10 @@ export const restoreRoutes = defineRoutes("box", {
     },
     who: "operator",
     permission: "settings.change",
-    answer: z.object({ brought: restoreView.exactOptional(), failure: z.string().exactOptional() }),
+    answer: z.object({
+      brought: restoreView.exactOptional().describe("The uploaded backup."),
+      failure: z.string().exactOptional(),
+    }),
   },
   "POST /api/v1/restore": {
     summary: {
@@ -100,6 +100,8 @@ export const restoreRoutes = defineRoutes("box", {
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({ id: text, name: text, password: z.string().max(1024).exactOptional() }),
-    answer: z.object({ startedAt: time }),
+    answer: z.object({
+      startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+    }),
   },
 });

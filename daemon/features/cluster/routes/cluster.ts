@@ -17,22 +17,52 @@ const boxView = z
     name: z.string(),
     place: z.string().exactOptional(),
     site: z.string().exactOptional(),
-    role: z.enum(["alone", "voter", "observer"]),
+    role: z
+      .enum(["alone", "voter", "observer"])
+      .describe(
+        "`voter`: it votes in the cluster. `observer`: it only follows. `alone`: it is in no cluster.",
+      ),
     here: z.boolean(),
-    executor: z.boolean(),
+    executor: z.boolean().describe("This box executes the cluster's commands now."),
     state: z.enum(["reached", "silent", "removed"]),
     addresses: z.array(z.string()),
     version: z.string().exactOptional(),
-    late: z.boolean(),
-    passedOver: time.exactOptional(),
-    halt: z.enum(["copy", "damaged"]).exactOptional(),
-    shutOut: z.enum(shutOutReasons).exactOptional(),
-    behind: z.int().exactOptional(),
-    undrained: z.int().exactOptional(),
-    setAside: z.int().exactOptional(),
-    overdraft: z.int().exactOptional(),
-    open: z.int().exactOptional(),
-    storage: z.object({ file: z.int(), used: z.int(), limit: z.int() }).exactOptional(),
+    late: z.boolean().describe("An upgrade is waiting for this box."),
+    passedOver: time
+      .exactOptional()
+      .describe("When an administrator allowed upgrades to proceed without this box."),
+    halt: z
+      .enum(["copy", "damaged"])
+      .exactOptional()
+      .describe(
+        "Why it has stopped printing. `copy`: it runs on an older copy of its data. `damaged`: its offline journal is damaged.",
+      ),
+    shutOut: z.enum(shutOutReasons).exactOptional().describe("Why the cluster does not let it back in."),
+    behind: z.int().exactOptional().describe("How many revisions of the data it has not received yet."),
+    undrained: z
+      .int()
+      .exactOptional()
+      .describe("The entries of its offline journal that are not in the ledger yet."),
+    setAside: z
+      .int()
+      .exactOptional()
+      .describe("The credit that it may spend while cut off, in ten-thousandths of the currency unit."),
+    overdraft: z
+      .int()
+      .exactOptional()
+      .describe(
+        "The largest overdraft that it may allow while cut off, in ten-thousandths of the currency unit.",
+      ),
+    open: z
+      .int()
+      .exactOptional()
+      .describe(
+        "Reserved for prints whose result it has not reported, in ten-thousandths of the currency unit.",
+      ),
+    storage: z
+      .object({ file: z.int(), used: z.int(), limit: z.int() })
+      .exactOptional()
+      .describe("The size of a voter's store, in bytes."),
     seenAt: time.exactOptional(),
     joinedAt: time.exactOptional(),
     replacedBy: z.string().exactOptional(),
@@ -43,36 +73,48 @@ const boxView = z
         sentences: z.array(z.string()),
         secrets: z.array(z.object({ kind: z.enum(secretKinds), name: z.string(), title: z.string() })),
       })
-      .exactOptional(),
+      .exactOptional()
+      .describe("What a thief of this box would have."),
     sentence: z.string(),
   })
   .meta({ id: "ClusterBox" }) satisfies z.ZodType<ClusterBoxView>;
 
 const clusterView = z
   .object({
-    role: z.enum(["alone", "voter", "observer"]),
-    linked: z.boolean(),
+    role: z
+      .enum(["alone", "voter", "observer"])
+      .describe(
+        "`voter`: it votes in the cluster. `observer`: it only follows. `alone`: it is in no cluster.",
+      ),
+    linked: z.boolean().describe("This box can reach the voters."),
     cutOffSince: time.exactOptional(),
-    level: z.int(),
-    upgrade: z.string().exactOptional(),
-    mayFail: z.int(),
+    level: z.int().describe("The feature level, which rises once every box is upgraded."),
+    upgrade: z.string().exactOptional().describe("A sentence on the upgrade that is under way."),
+    mayFail: z.int().describe("How many voters may fail at once without stopping the others."),
     worstFinding: z.enum(["needs", "advice"]).exactOptional(),
     sentence: z.string(),
-    exposure: z.object({ setAside: z.int(), overdraft: z.int() }),
+    exposure: z
+      .object({ setAside: z.int(), overdraft: z.int() })
+      .describe("What unreachable boxes could spend, in ten-thousandths of the currency unit."),
     precautions: z
       .object({
         open: z.array(z.enum(precautionSteps)),
         copies: z.array(z.object({ box: z.string(), on: z.array(z.string()) })),
         voters: z.array(z.string()),
-        unfit: z.array(z.string()),
-        decidingSite: z.string().exactOptional(),
+        unfit: z.array(z.string()).describe("The boxes that cannot become voters now."),
+        decidingSite: z
+          .string()
+          .exactOptional()
+          .describe("The site that would have the majority of the voters."),
       } satisfies ShapeOf<Precautions>)
       .exactOptional(),
     boxes: z.array(boxView),
   })
   .meta({ id: "Cluster" }) satisfies z.ZodType<ClusterView>;
 
-const restartResponse = z.object({ startedAt: time });
+const restartResponse = z.object({
+  startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+});
 const done = z.object({ done: z.literal(true) });
 const boxParams = z.object({ box: text.max(100) });
 const recovery = z.strictObject({ name: text.max(100), proof: z.string().max(1024).exactOptional() });

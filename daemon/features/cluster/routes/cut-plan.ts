@@ -6,17 +6,23 @@ import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { amount, moneyOut, version } from "#http/schemas/shapes.ts";
 import type { BoxForecast } from "#state/cut-forecast.ts";
 
-const cutPlan = z.object({ each: moneyOut, version });
+const cutPlan = z.object({
+  each: moneyOut.describe("What each person may print for at a cut-off box."),
+  version,
+});
 
 const boxForecast = z.object({
   id: z.string(),
   name: z.string(),
   people: z.int(),
   able: z.int(),
-  upTo: moneyOut.exactOptional(),
-  withLess: z.int(),
-  decidesAlone: z.literal(true).exactOptional(),
-  worstCase: moneyOut,
+  upTo: moneyOut.exactOptional().describe("The amount that most of those who are `able` could print for."),
+  withLess: z.int().describe("How many of them have less than `upTo`."),
+  decidesAlone: z
+    .literal(true)
+    .exactOptional()
+    .describe("Set for the only voter, which works as usual when cut off."),
+  worstCase: moneyOut.describe("The most that one outage can leave unpaid."),
   sentence: z.string(),
 } satisfies ShapeWith<keyof BoxForecast>);
 
@@ -28,7 +34,10 @@ export const cutPlanRoutes = defineRoutes("cluster", {
     },
     who: "operator",
     permission: "cluster.change",
-    answer: cutPlan.extend({ worstCase: moneyOut, boxes: z.array(boxForecast) }),
+    answer: cutPlan.extend({
+      worstCase: moneyOut.describe("The most that one outage can leave unpaid."),
+      boxes: z.array(boxForecast),
+    }),
   },
   "PUT /api/v1/cluster/cut-plan": {
     summary: {

@@ -17,14 +17,17 @@ const panelView = z
   .object({
     make: z.enum(panelMakes),
     cards,
-    control: z.enum(copierControls),
+    control: z.enum(copierControls).describe("The level of control that the copier's test confirmed."),
     problem: z
       .enum(["no-port", "port-closed", "elsewhere"])
       .exactOptional()
       .describe("Why this box does not answer the copier."),
     ldapsPort: z.int().exactOptional(),
     startTlsPort: z.int().exactOptional(),
-    menus: z.array(z.string()).readonly().describe("Where the make's form is."),
+    menus: z
+      .array(z.string())
+      .readonly()
+      .describe("The path through the copier's menus to the form for these settings."),
     fields: z
       .array(
         z.object({
@@ -34,7 +37,7 @@ const panelView = z
         }),
       )
       .describe(
-        "What to type there. `field` is absent for what only this make has, and `value` where it is unknown.",
+        "What to type in that form. `field` is absent for what only this make has, and `value` where it is unknown.",
       ),
     secret: z.string().exactOptional().describe("Returned only when it is created."),
     trial: z.object({ at: time, locked: z.boolean().exactOptional() }).exactOptional(),

@@ -39,7 +39,7 @@ export const bookMistakeRoutes = defineRoutes("books", {
     who: "operator",
     permission: "ledger.verify",
     query: z.strictObject({
-      skip: z.coerce.number().int().min(0).default(0),
+      skip: z.coerce.number().int().min(0).default(0).describe("How many rows to leave out at the start."),
       limit: count(1_000).default(100),
     }),
     answer: z.object({

@@ -8,7 +8,7 @@ const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
 
 const entry = z
   .object({
-    seq: z.int(),
+    seq: z.int().describe("The row's sequence number in the ledger."),
     id: z.string(),
     at: time,
     kind,
@@ -52,15 +52,22 @@ export const entryRoutes = defineRoutes("books", {
     query: z.strictObject({
       search: z.string().max(64).exactOptional(),
       kind: kind.exactOptional(),
-      from: nonNegativeInt.exactOptional(),
-      to: nonNegativeInt.exactOptional(),
-      least: nonNegativeInt.exactOptional(),
-      most: nonNegativeInt.exactOptional(),
+      from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
+      to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
+      least: nonNegativeInt
+        .exactOptional()
+        .describe("The smallest absolute amount, in ten-thousandths of the currency unit."),
+      most: nonNegativeInt
+        .exactOptional()
+        .describe("The largest absolute amount, in ten-thousandths of the currency unit."),
       before: nonNegativeInt
         .exactOptional()
         .describe("For paging: the `next` value returned with the previous page of results."),
       limit: count(1000).default(100),
     }),
-    answer: z.object({ entries: z.array(entry), next: z.int().exactOptional() }),
+    answer: z.object({
+      entries: z.array(entry),
+      next: z.int().exactOptional().describe("The cursor for the next page; absent on the last one."),
+    }),
   },
 });

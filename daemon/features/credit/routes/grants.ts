@@ -81,7 +81,14 @@ export const grantRoutes = defineRoutes("people", {
     approval: "when-large",
     repeat: "runs-again",
     params: group,
-    body: z.strictObject({ amount, span: z.enum(spans).default("month"), adds: z.boolean().default(false) }),
+    body: z.strictObject({
+      amount,
+      span: z.enum(spans).default("month"),
+      adds: z
+        .boolean()
+        .default(false)
+        .describe("True if unspent grants accumulate until the school year ends."),
+    }),
     answer: plans,
   },
   "DELETE /api/v1/grants/{group}": {

@@ -14,7 +14,7 @@ export const statementRow = z
     kind: z.string(),
     amount: moneyOut,
     balance: moneyOut,
-    n: z.int(),
+    n: z.int().describe("The number of rows posted to the account, including this one."),
     by: z.string(),
     byName,
     reason: z.string().exactOptional(),
@@ -105,8 +105,19 @@ export const ledgerRoutes = defineRoutes("books", {
     who: "operator",
     permission: "money.see",
     params: z.object({ login: typedLogin }),
-    query: z.strictObject({ after: z.string().max(256).exactOptional(), limit: count(1000).default(100) }),
-    answer: z.object({ login: z.string(), rows: z.array(statementRow), next: z.string().exactOptional() }),
+    query: z.strictObject({
+      after: z
+        .string()
+        .max(256)
+        .exactOptional()
+        .describe("For paging: the `next` value returned with the previous page of results."),
+      limit: count(1000).default(100),
+    }),
+    answer: z.object({
+      login: z.string(),
+      rows: z.array(statementRow),
+      next: z.string().exactOptional().describe("The cursor for the next page; absent on the last one."),
+    }),
   },
   "GET /api/v1/ledger/archive": {
     summary: {

@@ -20,7 +20,7 @@ const receiptView = z
       .describe("Number of the original receipt, if the till issued one. This receipt is then a duplicate."),
     at: time,
     kind: z.enum(["charge", "top-up"]),
-    issuer: z.string().exactOptional(),
+    issuer: z.string().exactOptional().describe("Who issues the receipt."),
     name: z.string(),
     login: z.string(),
     title: z.string().exactOptional(),

@@ -37,7 +37,9 @@ export const suspenseRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "ledger.verify",
-    query: z.object({ skip: z.coerce.number().int().min(0).default(0) }),
+    query: z.object({
+      skip: z.coerce.number().int().min(0).default(0).describe("How many rows to leave out at the start."),
+    }),
     answer: z.object({ rows: z.array(suspendedRow), count: z.int(), total: moneyOut }),
   },
   "POST /api/v1/ledger/suspense/clearings": {

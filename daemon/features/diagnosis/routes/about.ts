@@ -9,17 +9,17 @@ export const aboutView = z
     name: z.string(),
     version: z.string(),
     license: z.string(),
-    node: z.string(),
+    node: z.string().describe("The version of Node.js."),
     startedAt: time,
     now: time,
     http: z.string(),
     https: z.string().exactOptional(),
     ipp: z.string(),
     ipps: z.string().exactOptional(),
-    data: z
-      .string()
-      .describe("Path of the data directory. `disk` gives the free and total bytes of its disk."),
-    disk: z.object({ free: z.number(), total: z.number() }),
+    data: z.string().describe("Path of the data directory."),
+    disk: z
+      .object({ free: z.number(), total: z.number() })
+      .describe("The free and total bytes of the data directory's disk."),
   })
   .meta({ id: "About" });
 export type AboutView = z.output<typeof aboutView>;

@@ -30,10 +30,10 @@ export type LogView = z.output<typeof logView>;
 
 const logFilter = {
   level: z.enum(levels).default("debug").describe("The lowest level to include."),
-  part: z.string().max(40).exactOptional(),
+  part: z.string().max(40).exactOptional().describe("Only the lines of this component."),
   text: z.string().max(100).exactOptional(),
-  since: z.coerce.number().int().min(0).exactOptional(),
-  before: z.coerce.number().int().min(0).exactOptional(),
+  since: z.coerce.number().int().min(0).exactOptional().describe("In milliseconds since 1970."),
+  before: z.coerce.number().int().min(0).exactOptional().describe("In milliseconds since 1970."),
 };
 
 export const logRoutes = defineRoutes("box", {

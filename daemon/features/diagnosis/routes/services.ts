@@ -36,7 +36,7 @@ const serviceView = z
     finding: z
       .object({ code: z.string(), sentence: z.string() })
       .exactOptional()
-      .describe("The most urgent finding about the service."),
+      .describe("The most urgent problem of the service."),
     lacks: z
       .string()
       .exactOptional()
@@ -78,11 +78,13 @@ export const serviceRoutes = defineRoutes("settings", {
     permission: "console.open",
     answer: z.object({
       names: z.array(z.enum(serviceNames)),
-      hiddenTabs: z.array(z.enum(tabTopics)).describe("The tabs that this kind of place does without."),
+      hiddenTabs: z
+        .array(z.enum(tabTopics))
+        .describe("The console's tabs that are hidden for this kind of establishment."),
       holdsMoney: z
         .boolean()
         .describe(
-          "Money has moved, or a budget, a till or vouchers are open. A place that charges nothing then shows them.",
+          "Money has moved, or a budget, a till or vouchers are open. The console then shows them even where nothing is charged.",
         ),
     }),
   },

@@ -23,23 +23,27 @@ export const statusView = z
       revision: z.int(),
       keys: z.int(),
       bytes: z.int(),
-      breaches: z.array(z.string()),
+      breaches: z.array(z.string()).describe("Inconsistencies found in the data when the box started."),
     }),
-    books: z.object({
-      rows: z.int(),
-      behind: z.int(),
-      problem: z.string().exactOptional(),
-      lacksRows: z
-        .literal(true)
-        .exactOptional()
-        .describe("Set if the problem is that no main box supplies the rows that are missing here."),
-      verified: verification.extend({ at: time }).exactOptional(),
-      repair: z
-        .enum(["awaited", "impossible", "done"])
-        .exactOptional()
-        .describe("How far a damaged ledger is mended from the other boxes."),
-    }),
-    spool: z.object({ jobs: z.int(), bytes: z.int(), most: z.int(), free: z.int() }),
+    books: z
+      .object({
+        rows: z.int(),
+        behind: z.int(),
+        problem: z.string().exactOptional(),
+        lacksRows: z
+          .literal(true)
+          .exactOptional()
+          .describe("Set if the problem is that no main box supplies the rows that are missing here."),
+        verified: verification.extend({ at: time }).exactOptional(),
+        repair: z
+          .enum(["awaited", "impossible", "done"])
+          .exactOptional()
+          .describe("The progress of repairing a damaged ledger from the other boxes."),
+      })
+      .describe("The ledger. `behind` counts the rows that are not written to it yet."),
+    spool: z
+      .object({ jobs: z.int(), bytes: z.int(), most: z.int(), free: z.int() })
+      .describe("The stored documents. `most` is their limit and `free` the room on the disk, in bytes."),
     jobs: z
       .object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() })
       .describe("Job counts. `orders` counts the print room's orders that wait to be priced or printed."),
@@ -52,7 +56,7 @@ export const statusView = z
       ),
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
     devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
-    engines: z.array(z.string()),
+    engines: z.array(z.string()).describe("The available programs for inspecting documents, best first."),
     selfTest: z
       .enum(["running", "passed", "failed"])
       .exactOptional()
@@ -63,7 +67,9 @@ export const statusView = z
     freeMemoryBytes: z
       .int()
       .describe("The free memory of the machine, or what is left under its container's limit."),
-    loop: z.object({ longestMs: z.int(), long: z.int(), totalMs: z.int() }),
+    loop: z
+      .object({ longestMs: z.int(), long: z.int(), totalMs: z.int() })
+      .describe("Stalls of the box's main thread since its start. `long` counts those over 50 ms."),
     zone: z.string(),
     clock: clockView,
   })

@@ -60,7 +60,7 @@ const counts = z.object({
   read: z.int(),
   added: z.int(),
   changed: z.int(),
-  left: z.int(),
+  left: z.int().describe("The people who have left."),
   refused: z.int(),
 } satisfies ShapeOf<RunCounts>);
 
@@ -103,7 +103,7 @@ export const sourceView = z
     name: z.string(),
     title: z.string().exactOptional(),
     kind: z.enum(["directory", "cloud", "list", "scim"]),
-    order: z.int().describe("priority: if several sources supply a user's field, the lowest number wins."),
+    order: z.int().describe("If several sources supply a user's field, the lowest number wins."),
     domains: z.array(z.string()),
     paused: z.boolean(),
     password: z.boolean(),
@@ -111,8 +111,8 @@ export const sourceView = z
     cloud: cloudOptions.exactOptional(),
     list: listOptions.exactOptional(),
     scim: scimOptions.exactOptional(),
-    pushing: pushing.exactOptional(),
-    run: run.exactOptional(),
+    pushing: pushing.exactOptional().describe("How a SCIM client reaches this source."),
+    run: run.exactOptional().describe("The running or last synchronisation."),
     version,
   } satisfies ShapeWithEdited<typeof sourceFields, Unlisted>)
   .meta({ id: "Source" });
@@ -143,7 +143,7 @@ export const sourcePreview = z
     read: z.int(),
     added: people,
     changed: people,
-    left: people,
+    left: people.describe("The people who have left."),
     asks: z.boolean().describe("So many users would leave that an administrator must confirm."),
     refused: z.array(refusedPerson),
     unreadSheets,
@@ -160,9 +160,8 @@ export const sourcePreview = z
   .meta({ id: "SourcePreview" });
 export type SourcePreview = z.output<typeof sourcePreview>;
 
-const listUploadQuery = z
-  .object({ creditAs, columns: importQuery.shape.columns, ...readingQuery })
-  .describe("All of it but `same` is stored with the source, for later files too.");
+/** All of it but `same` is stored with the source, for later files too. */
+const listUploadQuery = z.object({ creditAs, columns: importQuery.shape.columns, ...readingQuery });
 export type ListUploadQuery = z.output<typeof listUploadQuery>;
 
 const maxOrder = 1_000;
@@ -224,7 +223,12 @@ export const sourceRoutes = defineRoutes("people", {
     params,
     body: z.strictObject({
       title: z.string().trim().max(200).exactOptional(),
-      order: z.int().min(0).max(maxOrder).exactOptional(),
+      order: z
+        .int()
+        .min(0)
+        .max(maxOrder)
+        .exactOptional()
+        .describe("If several sources supply a user's field, the lowest number wins."),
       domains: z.array(domain).max(50).exactOptional(),
       paused: z.boolean().exactOptional(),
       directory: directoryOptions.exactOptional(),
@@ -303,7 +307,7 @@ export const sourceRoutes = defineRoutes("people", {
     repeat: "runs-again",
     params,
     body: z.strictObject({
-      full: z.boolean().default(true),
+      full: z.boolean().default(true).describe("A full synchronisation, not an incremental one."),
       leavers: z
         .int()
         .min(1)

@@ -12,16 +12,14 @@ import {
 } from "#domain/people/person-fields.ts";
 
 const text = (maxLength: number) => z.string().trim().max(maxLength);
-/**
- * A comma-separated list of the LDAP attributes that fill one user field. A field that holds one value takes
- * it from the first attribute that has a value. A field that holds a list takes the values of all the
- * attributes.
- */
 export const attributeList = z
   .string()
   .trim()
   .max(200)
-  .regex(/^([A-Za-z][\w;.:-]*(\s*,\s*[A-Za-z][\w;.:-]*)*)?$/);
+  .regex(/^([A-Za-z][\w;.:-]*(\s*,\s*[A-Za-z][\w;.:-]*)*)?$/)
+  .describe(
+    "A comma-separated list of the LDAP attributes that fill one user field. A field that holds one value takes it from the first attribute that has a value. A field that holds a list takes the values of all the attributes.",
+  );
 
 /** The user fields that can be mapped from LDAP attributes. */
 export const mappedFields = [
@@ -42,61 +40,85 @@ export const ouPseudoAttribute = "dn:ou";
 
 const time = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
-/**
- * `at` is the time of the nightly full synchronisation, and `everyHours` the interval between incremental
- * ones.
- */
-export const scheduleSchema = z.strictObject({
-  at: time.exactOptional(),
-  everyHours: z.int().min(1).max(24).exactOptional(),
-});
+export const scheduleSchema = z
+  .strictObject({
+    at: time.exactOptional(),
+    everyHours: z.int().min(1).max(24).exactOptional(),
+  })
+  .describe(
+    "`at` is the time of the nightly full synchronisation, and `everyHours` the interval between incremental ones.",
+  );
 export type SyncSchedule = z.output<typeof scheduleSchema>;
 
-/** A server's URL, such as `ldaps://dc1.school.example`. `ldap://` and a port are allowed. */
 const address = z
   .string()
   .trim()
   .max(300)
-  .regex(/^ldaps?:\/\/([\w.-]+|\[[0-9a-fA-F:.]+\])(:\d{1,5})?\/?$/);
+  .regex(/^ldaps?:\/\/([\w.-]+|\[[0-9a-fA-F:.]+\])(:\d{1,5})?\/?$/)
+  .describe("A server's URL, such as `ldaps://dc1.school.example`. `ldap://` and a port are allowed.");
 
-/**
- * SHA-256 of a server's own certificate, as an administrator confirmed it. It is trusted regardless of its
- * issuer.
- */
 const fingerprint = z
   .string()
   .regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
-  .exactOptional();
+  .exactOptional()
+  .describe(
+    "SHA-256 of a server's own certificate, as an administrator confirmed it. It is trusted regardless of its issuer.",
+  );
 
 export const directoryOptions = z.strictObject({
   address,
-  /** Further servers of the same directory. They are asked in this order when those before them fail. */
-  fallbacks: z.array(z.strictObject({ address, fingerprint })).min(1).max(4).exactOptional(),
-  /** Whether to upgrade an `ldap://` connection with StartTLS before sending anything. */
-  startTls: z.boolean().default(true),
-  /** The CA certificate (PEM) for verifying the server. Defaults to the public and the site's authorities. */
-  authority: z.string().max(64_000).exactOptional(),
+  fallbacks: z
+    .array(z.strictObject({ address, fingerprint }))
+    .min(1)
+    .max(4)
+    .exactOptional()
+    .describe(
+      "Further servers of the same directory. They are asked in this order when those before them fail.",
+    ),
+  startTls: z
+    .boolean()
+    .default(true)
+    .describe("Whether to upgrade an `ldap://` connection with StartTLS before sending anything."),
+  authority: z
+    .string()
+    .max(64_000)
+    .exactOptional()
+    .describe(
+      "The CA certificate (PEM) for verifying the server. Defaults to the public and the site's authorities.",
+    ),
   fingerprint,
-  /** The certificate (PEM) that the box shows to the server. Its key is encrypted in the source's record. */
-  clientCertificate: z.string().min(1).max(16_000).exactOptional(),
-  /**
-   * The bind account, as a distinguished name or `reader@school.example`. If absent, the directory is read
-   * anonymously.
-   */
-  account: text(1000).exactOptional(),
+  clientCertificate: z
+    .string()
+    .min(1)
+    .max(16_000)
+    .exactOptional()
+    .describe(
+      "The certificate (PEM) that the box shows to the server. Its key is encrypted in the source's record.",
+    ),
+  account: text(1000)
+    .exactOptional()
+    .describe(
+      "The bind account, as a distinguished name or `reader@school.example`. If absent, the directory is read anonymously.",
+    ),
   base: text(1000),
-  /** The LDAP filter that selects users. Defaults to the preset's. */
-  filter: text(4000).exactOptional(),
+  filter: text(4000)
+    .exactOptional()
+    .describe("The LDAP filter that selects users. Defaults to the preset's."),
   preset: z.enum(directoryPresets),
-  /**
-   * For each user field, the LDAP attributes to read instead of those that `preset` chooses. An empty string
-   * means that the directory does not provide the field.
-   */
-  attributes: z.partialRecord(z.enum(mappedFields), attributeList).default({}),
-  /** The search base for groups. Defaults to the whole tree that holds `base`. */
-  groupBase: text(1000).exactOptional(),
-  /** Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups. */
-  groupNames: text(1000).exactOptional(),
+  attributes: z
+    .partialRecord(z.enum(mappedFields), attributeList)
+    .default({})
+    .describe(
+      "For each user field, the LDAP attributes to read instead of those that `preset` chooses. An empty string means that the directory does not provide the field.",
+    ),
+  groupBase: text(1000)
+    .exactOptional()
+    .describe("The search base for groups. Defaults to the whole tree that holds `base`."),
+  groupNames: text(1000)
+    .exactOptional()
+    .describe(
+      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
+    ),
   schedule: scheduleSchema.default({}),
 });
 export type DirectoryOptions = z.output<typeof directoryOptions>;

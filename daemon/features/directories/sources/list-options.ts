@@ -9,21 +9,22 @@ const { same: _same, ...readingOptions } = readingQuery;
 export const maxListColumns = 200;
 
 export const listOptions = z.strictObject({
-  /** The box that has the file. No other box reads it. */
-  box: z.string().max(64).exactOptional(),
-  /** Name of the file, without a folder. */
+  box: z.string().max(64).exactOptional().describe("The box that has the file. No other box reads it."),
   file: z
     .string()
     .trim()
     .max(120)
-    .regex(/^[\p{L}\p{N}_][\p{L}\p{M}\p{N} ._()+-]*$/u),
-  /** The field of each column, in order. If absent, the headers decide. */
+    .regex(/^[\p{L}\p{N}_][\p{L}\p{M}\p{N} ._()+-]*$/u)
+    .describe("Name of the file, without a folder."),
   columns: z
     .array(z.union([z.enum(importFields), z.literal("")]))
     .max(maxListColumns)
-    .exactOptional(),
-  /** What the column of credit is. If absent, it is booked as a correction. */
-  creditAs: z.enum(creditOrigins).exactOptional(),
+    .exactOptional()
+    .describe("The field of each column, in order. If absent, the headers decide."),
+  creditAs: z
+    .enum(creditOrigins)
+    .exactOptional()
+    .describe("What the column of credit is. If absent, it is booked as a correction."),
   ...readingOptions,
 });
 export type ListOptions = z.output<typeof listOptions>;

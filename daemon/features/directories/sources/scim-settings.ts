@@ -4,10 +4,18 @@ import { pseudoAttributes } from "./clouds/cloud-settings.ts";
 import { attributeList, type MappedField, mappedFields } from "./ldap-settings.ts";
 
 export const scimOptions = z.strictObject({
-  /** As for an LDAP directory. The id is always the one that the box gave. */
-  attributes: z.partialRecord(z.enum(mappedFields).exclude(["id"]), attributeList).default({}),
-  /** Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups. */
-  groupNames: z.string().trim().max(1000).exactOptional(),
+  attributes: z
+    .partialRecord(z.enum(mappedFields).exclude(["id"]), attributeList)
+    .default({})
+    .describe("As for an LDAP directory. The id is always the one that the box gave."),
+  groupNames: z
+    .string()
+    .trim()
+    .max(1000)
+    .exactOptional()
+    .describe(
+      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
+    ),
 });
 export type ScimOptions = z.output<typeof scimOptions>;
 

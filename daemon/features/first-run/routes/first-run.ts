@@ -62,12 +62,12 @@ const readiness = z.object({
       } satisfies ShapeWith<keyof Readiness>),
     )
     .describe(
-      "The people for whom a black page is decided alike, without the caller. Empty while there is no printer.",
+      "The people other than the caller, grouped by whether they can print a black page and who pays for it. Empty while there is no printer.",
     ),
   withoutPassword: z
     .array(z.string())
     .describe(
-      "The logins of those who have no password, neither here nor in a directory. No line counts them as able.",
+      "The logins of those who have no password, neither here nor in a directory. `lines` does not count them as able to print.",
     ),
 });
 export type ReadinessView = z.output<typeof readiness>;
@@ -136,7 +136,10 @@ export const firstRunRoutes = defineRoutes("setup", {
     answer: z.object({
       pupils: schoolGroup.exactOptional(),
       staff: schoolGroup.exactOptional(),
-      isStaffOnly: z.boolean().exactOptional().describe("True at a kind of place that has no public."),
+      isStaffOnly: z
+        .boolean()
+        .exactOptional()
+        .describe("True at a kind of establishment where only staff print."),
     }),
   },
   "POST /api/v1/first-run/terminal": {

@@ -53,7 +53,7 @@ export const setupRoutes = defineRoutes("setup", {
         .literal(true)
         .exactOptional()
         .describe(
-          "The caller will ask which networks carry logins. Until then a new place believes no bare user name.",
+          "The caller will ask on which networks user names are trusted. Until then the box trusts no user name without a domain.",
         ),
     }),
     answer: sessionView

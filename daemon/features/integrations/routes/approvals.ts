@@ -5,7 +5,10 @@ import { largeActs } from "#domain/access/approval.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { amount, byName, moneyOut, time } from "#http/schemas/shapes.ts";
 
-const rule = z.object({ amount: moneyOut, people: z.int() });
+const rule = z.object({
+  amount: moneyOut.describe("The amount above which an action needs approval; 0: none."),
+  people: z.int().describe("The number of people above which an action needs approval; 0: none."),
+});
 
 const largeAct = z
   .object({
@@ -47,7 +50,14 @@ export const approvalRoutes = defineRoutes("people", {
     reauthentication: "never",
     approval: "when-large",
     repeat: "runs-again",
-    body: z.strictObject({ amount, people: z.int().min(0).max(1_000_000) }),
+    body: z.strictObject({
+      amount: amount.describe("The amount above which an action needs approval; 0: none."),
+      people: z
+        .int()
+        .min(0)
+        .max(1_000_000)
+        .describe("The number of people above which an action needs approval; 0: none."),
+    }),
     answer: rule,
   },
   "POST /api/v1/approvals/{act}": {

@@ -62,6 +62,11 @@ export const webhookRoutes = defineRoutes("settings", {
     ...usualSafeguards,
     params,
     body: z.strictObject({ delivery: z.string().max(100).exactOptional() }),
-    answer: z.object({ taken: z.boolean(), status, problem: z.string().exactOptional(), why }),
+    answer: z.object({
+      taken: z.boolean().describe("Whether the receiver accepted the event."),
+      status,
+      problem: z.string().exactOptional(),
+      why,
+    }),
   },
 });

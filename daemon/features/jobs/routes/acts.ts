@@ -11,8 +11,7 @@ const jobAct = z.discriminatedUnion("act", [
     reason: text.exactOptional(),
     undo: undoSeconds.exactOptional(),
   }),
-  /** Undoes a pending deletion. */
-  z.strictObject({ act: z.literal("keep") }),
+  z.strictObject({ act: z.literal("keep") }).describe("Undoes a pending deletion."),
   z.strictObject({ act: z.literal("release"), printer: printerName }),
   z.strictObject({ act: z.literal("assign"), login: typedLogin, reason: text }),
   z.strictObject({ act: z.literal("move"), queue: queueName }),

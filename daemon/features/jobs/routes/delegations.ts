@@ -8,7 +8,7 @@ import { myJobView } from "./my-jobs.ts";
 const delegationView = z.object({
   login: z.string(),
   name: z.string(),
-  until: time.describe("When the delegation ends, in ms since 1970."),
+  until: time.describe("When the delegation ends."),
   endless: z
     .literal(true)
     .exactOptional()

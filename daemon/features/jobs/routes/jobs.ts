@@ -162,7 +162,7 @@ export const jobView = z
           .describe("Set if the first printer did not confirm the cancellation."),
       } satisfies ShapeOf<RestView>)
       .exactOptional()
-      .describe("For a rest that waits or prints."),
+      .describe("Set if this job is the rest of a stopped print, while it waits or prints."),
     review: z.string().exactOptional().describe("Why an administrator should review the job."),
   })
   .meta({ id: "Job" });
@@ -274,7 +274,7 @@ export const jobRoutes = defineRoutes("jobs", {
         .describe(
           "Only jobs submitted (for ended jobs: ended) at or after `from` and before `to`, in ms since 1970.",
         ),
-      to: nonNegativeInt.exactOptional(),
+      to: nonNegativeInt.exactOptional().describe("In milliseconds since 1970."),
       group: attributeFilter.describe(
         "Only ended jobs with this group, department, activity, format or source. An empty value selects jobs that lack the attribute.",
       ),
@@ -300,7 +300,7 @@ export const jobRoutes = defineRoutes("jobs", {
     params,
     query: z.strictObject({ printer: printerName.exactOptional(), payer: purse.exactOptional() }),
     answer: jobView.extend({
-      places: z.array(jobPlace).exactOptional(),
+      places: z.array(jobPlace).exactOptional().describe("The printers on which the job could be printed."),
       refusal: z.string().exactOptional(),
       ...jobMoney.shape,
     }),
@@ -317,7 +317,7 @@ export const jobRoutes = defineRoutes("jobs", {
     repeat: "runs-again",
     params,
     body: z.strictObject({
-      amount: z.int().min(0).exactOptional(),
+      amount: z.int().min(0).exactOptional().describe("In ten-thousandths of the currency unit."),
       pages: z
         .int()
         .min(0)
@@ -391,7 +391,13 @@ export const jobRoutes = defineRoutes("jobs", {
     params,
     body: z.strictObject({
       printer: printerName,
-      shown: z.int().min(0).exactOptional(),
+      shown: z
+        .int()
+        .min(0)
+        .exactOptional()
+        .describe(
+          "The price that the user was shown, in ten-thousandths of the currency unit. The release is refused if it differs.",
+        ),
       effect: shownEffect,
       activity: text
         .exactOptional()

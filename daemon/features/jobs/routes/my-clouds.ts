@@ -45,7 +45,10 @@ export const myCloudRoutes = defineRoutes("me", {
     permission: "account",
     ...usualSafeguards,
     params,
-    answer: z.object({ page: z.string(), ticket: z.string() }),
+    answer: z.object({
+      page: z.string().describe("The address of the cloud's sign-in page."),
+      ticket: z.string(),
+    }),
   },
   "POST /api/v1/me/clouds/{cloud}/permission": {
     summary: {
@@ -57,7 +60,7 @@ export const myCloudRoutes = defineRoutes("me", {
     ...usualSafeguards,
     params,
     body: z.strictObject({ ticket: z.string().max(4000) }),
-    answer: z.object({ given: z.boolean() }),
+    answer: z.object({ given: z.boolean().describe("Whether the user has granted access.") }),
   },
   "DELETE /api/v1/me/clouds/{cloud}/permission": {
     summary: {

@@ -34,7 +34,7 @@ const papers = ["a5", "a4", "a3", "letter", "legal", "ledger"] as const satisfie
 
 export const myJobView = jobView
   .extend({
-    places: z.array(jobPlace),
+    places: z.array(jobPlace).describe("The printers on which the job could be printed."),
     order: z.string().exactOptional().describe("The print room order that this job belongs to."),
     color: z.enum(["auto", "monochrome", "color"]),
     sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
@@ -350,7 +350,12 @@ export const myJobRoutes = defineRoutes("me", {
     params,
     body: z.strictObject({
       printer: printerName,
-      shown: z.int().min(0),
+      shown: z
+        .int()
+        .min(0)
+        .describe(
+          "The price that the user was shown, in ten-thousandths of the currency unit. The release is refused if it differs.",
+        ),
       effect: shownEffect,
       purse: purse
         .exactOptional()

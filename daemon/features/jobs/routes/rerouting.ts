@@ -28,7 +28,7 @@ const plan = z.object({
   to: z
     .string()
     .exactOptional()
-    .describe("The printer for which the jobs were judged. Absent if no other printer works."),
+    .describe("The printer for which the jobs were checked. Absent if no other printer works."),
   targets: z.array(z.string()),
   jobs: z
     .array(reroutedJob)

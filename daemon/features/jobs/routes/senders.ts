@@ -17,7 +17,7 @@ const taughtNamesView = z
         state: z
           .enum(["active", "with-page", "shared"])
           .describe(
-            "The name counts at any address, or its jobs have to be claimed on the page. `shared` no longer occurs.",
+            "`active`: the name identifies the user at any address. `with-page`: its jobs have to be claimed in the portal. `shared` no longer occurs.",
           ),
       }),
     ),

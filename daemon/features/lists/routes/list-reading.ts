@@ -49,14 +49,14 @@ export const readingAnswer = {
   sheets: z
     .array(z.string())
     .exactOptional()
-    .describe("The sheets of a workbook that has several, and the number of the one that was read."),
+    .describe("The sheets of a workbook that has several. `sheet` is the number of the one that was read."),
   sheet: z.int().exactOptional(),
   needsColumns: z.boolean().exactOptional().describe("No column identifies the users: pass `columns`."),
   unreadEnds: z.array(z.string()).exactOptional().describe("Ignored columns that seem to say who has left."),
   keptEnds: z
     .array(z.string())
     .exactOptional()
-    .describe("The logins of listed people whose account keeps an end that the list does not give."),
+    .describe("The logins of listed people whose account keeps an expiry date that the list does not give."),
   loginsFrom: z.enum(loginOrigins).exactOptional(),
   made: z
     .array(z.object({ row: z.int(), login: z.string(), ...person }))

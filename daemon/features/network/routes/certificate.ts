@@ -22,7 +22,7 @@ const certificateFacts = z.object({
 });
 
 const acme = z.object({
-  directory: z.string(),
+  directory: z.string().describe("The URL of the ACME server's directory."),
   email: z.string(),
   names: z.array(z.string()),
   keyId: z.string().exactOptional(),
@@ -99,9 +99,7 @@ const file = z
   .base64()
   .min(1)
   .max(60_000)
-  .describe(
-    "One uploaded certificate or key file, in base64. The size limit is ample: a certificate is about 2 KB, and a chain with its key seldom reaches 10 KB. A whole request is limited to 64 KB.",
-  );
+  .describe("A certificate or key file, in base64. A whole request is limited to 64 KB.");
 const upload = z.strictObject({
   files: z.array(file).min(1).max(8),
   passphrase: z.string().max(256).default(""),
@@ -176,13 +174,13 @@ export const certificateRoutes = defineRoutes("certificate", {
     ...usualSafeguards,
     audit: { act: "certificate ordered", when: "after" },
     body: z.strictObject({
-      directory: z.string().trim().max(500),
+      directory: z.string().trim().max(500).describe("The URL of the ACME server's directory."),
       email: z.string().trim().max(200),
       names: orderedNames,
       keyId: text.exactOptional(),
       hmac: z.string().trim().max(400).exactOptional(),
       root: z.string().max(20_000).exactOptional(),
-      agreed: z.literal(true),
+      agreed: z.literal(true).describe("Accepts the ACME server's terms of service."),
     }),
     answer: certificateView,
   },

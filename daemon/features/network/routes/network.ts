@@ -49,7 +49,11 @@ const networkView = z
     plan: z
       .object({
         fixed: z
-          .object({ address: z.string(), prefix: z.int(), gateway: z.string().exactOptional() })
+          .object({
+            address: z.string(),
+            prefix: z.int().describe("The length of the network prefix, in bits."),
+            gateway: z.string().exactOptional(),
+          })
           .exactOptional(),
         vlan: z.int().exactOptional(),
         nameServers: z.array(z.string()),
@@ -96,7 +100,7 @@ export const networkRoutes = defineRoutes("network", {
       fixed: z
         .strictObject({
           address: host,
-          prefix: z.int(),
+          prefix: z.int().describe("The length of the network prefix, in bits."),
           gateway: host.exactOptional(),
           vlan: z.int().exactOptional(),
         })

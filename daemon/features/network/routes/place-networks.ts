@@ -29,22 +29,25 @@ export const placeNetworks = z.strictObject({
         logins: logins.exactOptional(),
       } satisfies ShapeOf<NamedNetwork>),
     )
+    .describe("The networks that have a name.")
     .max(maxNamedNetworks),
-  elsewhere: access,
+  elsewhere: access.describe("What is allowed from every other address."),
   loginsElsewhere: logins.exactOptional(),
 } satisfies ShapeOf<PlaceNetworks>);
 
 const networksView = z.object({
-  named: z.array(
-    z.object({
-      name: z.string(),
-      ranges: z.array(z.string()),
-      allows: access,
-      shared: z.boolean(),
-      logins,
-    } satisfies ShapeOf<NamedNetwork>),
-  ),
-  elsewhere: access,
+  named: z
+    .array(
+      z.object({
+        name: z.string(),
+        ranges: z.array(z.string()),
+        allows: access,
+        shared: z.boolean(),
+        logins,
+      } satisfies ShapeOf<NamedNetwork>),
+    )
+    .describe("The networks that have a name."),
+  elsewhere: access.describe("What is allowed from every other address."),
   loginsElsewhere: logins,
   here: z
     .object({ address: z.string(), name: z.string().exactOptional() })

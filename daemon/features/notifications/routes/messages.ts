@@ -7,7 +7,15 @@ import { done, time } from "#http/schemas/shapes.ts";
 const event = z.enum(noticeEvents);
 const notice = z.enum(["none", "info", "confirm"]);
 const events = z
-  .array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }))
+  .array(
+    z.object({
+      event,
+      notice,
+      usual: notice.describe("The box's default."),
+      own: z.boolean(),
+      mail: z.boolean(),
+    }),
+  )
   .describe(
     "The user's notification preference for each kind of event. `mail` is true if the user is also notified by mail.",
   );

@@ -48,7 +48,7 @@ const providerView = z
   .object({
     name: z.string(),
     title: z.string(),
-    least: moneyOut,
+    least: moneyOut.describe("The smallest payment."),
     registersAddress: z
       .boolean()
       .describe("True if the notification URL must be entered in the provider's dashboard."),

@@ -19,7 +19,7 @@ const findingView = z
     login: z.string().exactOptional().describe("The payer, where they are known and still have an account."),
     userName: z.string().exactOptional().describe("The name of the person with this login."),
     amount: moneyOut.exactOptional().describe("Amount that was paid, where it is known."),
-    reversed: moneyOut.exactOptional(),
+    reversed: moneyOut.exactOptional().describe("What was refunded or charged back."),
     doubt: z.string().exactOptional(),
     detail: z
       .string()
@@ -59,7 +59,7 @@ export const paymentFindingRoutes = defineRoutes("books", {
       amount: amount
         .exactOptional()
         .describe(
-          "Amount to credit. It is required if the payment problem being resolved (the finding) states no amount. If the finding states an amount, the credit must not exceed it.",
+          "Amount to credit. Required if the finding states no amount, and otherwise at most that amount.",
         ),
       reason: text,
     }),

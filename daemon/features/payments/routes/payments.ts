@@ -6,7 +6,8 @@ import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "#http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
 
-const paymentName = z.string().trim().min(1).max(255).describe("Our id of a payment, or the provider's.");
+/** Quoin's id of a payment, or the provider's. */
+const paymentName = z.string().trim().min(1).max(255);
 /** No length check is needed, because the router limits the length of path segments. */
 const paymentParams = z.object({ payment: z.string() });
 
@@ -17,7 +18,7 @@ const payment = {
   state: z.enum(paymentStates),
   provider: z.string().describe("The provider's display name."),
   trial: z.boolean().describe("True for a test payment, which moves no money."),
-  reversed: moneyOut.exactOptional(),
+  reversed: moneyOut.exactOptional().describe("What was refunded or charged back."),
 };
 
 const paymentView = z
@@ -43,12 +44,16 @@ export type MyPaymentView = z.output<typeof myPaymentView>;
 
 const differenceView = z
   .object({
-    kind: z.enum(differenceKinds),
+    kind: z
+      .enum(differenceKinds)
+      .describe(
+        "`not-here`: paid at the provider but not credited. `not-there`: credited but missing from the statement.",
+      ),
     payment: z.string(),
     login: z.string().exactOptional(),
     userName: z.string().exactOptional(),
-    here: moneyOut.exactOptional(),
-    there: moneyOut.exactOptional(),
+    here: moneyOut.exactOptional().describe("The amount that the box has recorded."),
+    there: moneyOut.exactOptional().describe("The amount in the provider's statement."),
   })
   .meta({ id: "PaymentDifference" });
 export type PaymentDifferenceView = z.output<typeof differenceView>;
@@ -63,8 +68,8 @@ const comparison = z.object({
   ...unusedFields,
   others: z
     .int()
-    .describe("Number of rows in the provider's statement file that contain none of our payment ids."),
-  inCents: z.boolean(),
+    .describe("Number of rows in the provider's statement that contain none of Quoin's payment ids."),
+  inCents: z.boolean().describe("The file's amounts were read as cents."),
 });
 export type StatementComparison = z.output<typeof comparison>;
 
@@ -78,13 +83,19 @@ export const paymentRoutes = defineRoutes("books", {
     permission: "ledger.verify",
     query: z.strictObject({
       state: z.enum(paymentStates).exactOptional(),
-      search: paymentName.exactOptional().describe("Only the payment with this id: ours, or the provider's."),
+      search: paymentName
+        .exactOptional()
+        .describe("Only the payment with this id: Quoin's, or the provider's."),
       after: paymentName
         .exactOptional()
         .describe("For paging: the `next` value returned with the previous page of results."),
       limit: count(1_000).default(200),
     }),
-    answer: z.object({ payments: z.array(paymentView), total: z.int(), next: z.string().exactOptional() }),
+    answer: z.object({
+      payments: z.array(paymentView),
+      total: z.int(),
+      next: z.string().exactOptional().describe("The cursor for the next page; absent on the last one."),
+    }),
   },
   "GET /api/v1/payments/{payment}": {
     summary: {
@@ -144,7 +155,7 @@ export const paymentRoutes = defineRoutes("books", {
         z.object({
           contract: z.string(),
           title: z.string(),
-          least: moneyOut,
+          least: moneyOut.describe("The smallest payment."),
           amounts: z.array(moneyOut),
           trial: z
             .boolean()

@@ -31,7 +31,7 @@ export const guestRoutes = defineRoutes("people", {
     repeat: "runs-again",
     body: z.strictObject({
       name: text.exactOptional(),
-      endsAt: time.describe("When the account expires, in ms since 1970."),
+      endsAt: time.describe("When the account expires."),
       credit: amount.exactOptional(),
       creditAs: z
         .enum(newCreditOrigins)

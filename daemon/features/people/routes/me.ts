@@ -15,7 +15,7 @@ const browserView = z
     createdAt: time,
     seenAt: time,
     address: z.string(),
-    agent: z.string(),
+    agent: z.string().describe("The browser's User-Agent."),
     current: z.boolean(),
   })
   .meta({ id: "Browser" });
@@ -31,14 +31,14 @@ export const meView = z
       .array(z.enum(credentialKinds))
       .exactOptional()
       .describe(
-        "The credentials that keep a power of the user on hold, because somebody with fewer rights set them.",
+        "The credentials that somebody with fewer rights has set. They suspend some of the user's powers.",
       ),
-    release: z.enum(["default", "manual", "automatic"]),
-    titlesHidden: z
-      .boolean()
+    release: z
+      .enum(["default", "manual", "automatic"])
       .describe(
-        "The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title, and `moreTime` makes the user's terminal sessions last longer.",
+        "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
       ),
+    titlesHidden: z.boolean().describe("Terminals show only the first letter of each job's title."),
     moreTime: z.boolean(),
     language: z.string().exactOptional(),
     cards: z.int(),
@@ -101,8 +101,16 @@ export const myRoutes = defineRoutes("me", {
     permission: "account",
     ...usualSafeguards,
     body: z.strictObject({
-      release: z.enum(["default", "manual", "automatic"]).exactOptional(),
-      titlesHidden: z.boolean().exactOptional(),
+      release: z
+        .enum(["default", "manual", "automatic"])
+        .exactOptional()
+        .describe(
+          "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
+        ),
+      titlesHidden: z
+        .boolean()
+        .exactOptional()
+        .describe("Terminals show only the first letter of each job's title."),
       moreTime: z.boolean().exactOptional(),
       language: z.enum(allLanguages).exactOptional(),
       ...fieldInputs(ownFields),
@@ -121,7 +129,10 @@ export const myRoutes = defineRoutes("me", {
     repeat: "runs-again",
     admitsSlip: true,
     body: z
-      .strictObject({ before: z.string().min(1).max(256).exactOptional(), password: newPassword })
+      .strictObject({
+        before: z.string().min(1).max(256).exactOptional().describe("The current password."),
+        password: newPassword,
+      })
       .describe("`before` may be left out by a browser that has signed in with a slip or a link."),
     answer: done,
   },

@@ -33,7 +33,7 @@ export const myCardRoutes = defineRoutes("me", {
     reauthentication: "always",
     body: z
       .strictObject({ number: cardNumber.exactOptional(), replace: z.boolean().exactOptional() })
-      .describe("`replace` ends the other cards."),
+      .describe("With `replace`, the other cards stop working."),
     answer: done,
   },
   "DELETE /api/v1/me/cards/{card}": {

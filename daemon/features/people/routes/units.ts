@@ -65,7 +65,7 @@ const unitDetails = unitView.extend({
 });
 export type UnitDetails = z.output<typeof unitDetails>;
 
-const clearableText = z.string().trim().max(200).describe("A short text field; the empty string clears it.");
+const clearableText = z.string().trim().max(200).describe("The empty string clears it.");
 
 const change = z.strictObject({
   title: clearableText.exactOptional(),
@@ -99,11 +99,11 @@ const groupChange = change.extend({
 });
 export type UnitChange = z.output<typeof siteChange> & z.output<typeof groupChange>;
 
-const params = z
-  .object({ name: text })
-  .describe(
-    "The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`, because commas and equals signs are separators in lists of groups and in group prices.",
-  );
+/**
+ * The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`,
+ * because commas and equals signs are separators in lists of groups and in group prices.
+ */
+const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });
 
 const list = {

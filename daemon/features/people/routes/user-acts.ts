@@ -9,23 +9,26 @@ import { amount, groupNames, text } from "#http/schemas/shapes.ts";
 const userAct = z.discriminatedUnion("act", [
   z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),
   z.strictObject({ act: z.literal("department"), department: z.string().trim().max(200) }),
-  /** Replaces all groups of each person. `join` and `leave` keep their other groups. */
-  z.strictObject({ act: z.literal("groups"), groups: groupNames }),
-  /** Adds the user to a site, group, department or activity, or removes them from it. */
-  z.strictObject({
-    act: z.enum(["join", "leave"]),
-    kind: z.enum(unitKinds),
-    unit: text,
-    asks: z
-      .boolean()
-      .exactOptional()
-      .describe(
-        "For joining an activity: it counts only when the person chooses it, and they are asked at each print.",
-      ),
-  }),
+  z
+    .strictObject({ act: z.literal("groups"), groups: groupNames })
+    .describe("Replaces all groups of each person. `join` and `leave` keep their other groups."),
+  z
+    .strictObject({
+      act: z.enum(["join", "leave"]),
+      kind: z.enum(unitKinds),
+      unit: text,
+      asks: z
+        .boolean()
+        .exactOptional()
+        .describe(
+          "For joining an activity: it counts only when the person chooses it, and they are asked at each print.",
+        ),
+    })
+    .describe("Adds the user to a site, group, department or activity, or removes them from it."),
   z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
-  /** Sets whether people with several activities are asked which one pays. */
-  z.strictObject({ act: z.literal("ask-activity"), asks: z.boolean() }),
+  z
+    .strictObject({ act: z.literal("ask-activity"), asks: z.boolean() })
+    .describe("Sets whether people with several activities are asked which one pays."),
   z.strictObject({ act: z.literal("top-up"), amount, reason: text }),
   z.strictObject({ act: z.literal("adjust"), amount, reason: text }),
 ]);

@@ -31,7 +31,11 @@ import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const maxUnitsInScope = 50;
 
-const release = z.enum(["default", "manual", "automatic"]);
+const release = z
+  .enum(["default", "manual", "automatic"])
+  .describe(
+    "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
+  );
 const roles = z.array(z.enum(roleNames));
 const unitNames = z.array(text).max(maxUnitsInScope);
 const scope = z
@@ -49,11 +53,7 @@ export const userView = z
     ...fieldViews(personFieldNames),
     groups: z.array(z.string()),
     release,
-    titlesHidden: z
-      .boolean()
-      .describe(
-        "The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title, and `moreTime` makes the user's terminal sessions last longer.",
-      ),
+    titlesHidden: z.boolean().describe("Terminals show only the first letter of each job's title."),
     moreTime: z.boolean(),
     roles,
     scope: scope.exactOptional(),
@@ -87,7 +87,7 @@ export const userView = z
       .array(z.enum(credentialKinds))
       .exactOptional()
       .describe(
-        'The credentials that keep a role, the right "Admin", a delegation or a headship on hold, because somebody with fewer rights set them. Each counts again once it is set anew or confirmed.',
+        'The credentials that somebody with fewer rights has set. They suspend the user\'s roles, the right "Admin", delegations and the management of budgets, until they are set anew or confirmed.',
       ),
     signInServices: z
       .array(z.string())
@@ -134,15 +134,12 @@ export const userView = z
         "Whether the user can print now. The API includes it for a single user, and in a list if the client asks for `standing`. It is absent for closed users.",
       ),
   })
-  .describe("A user in the API. It never contains a card number, code or hash, only whether one is set.")
+  .describe("A user. It never contains a card number, code or hash, only whether one is set.")
   .meta({ id: "User" });
 export type UserView = z.output<typeof userView>;
 
 const { email, department, groups, ...otherFields } = fieldInputs(personFieldNames);
-const endsAt = time
-  .min(0)
-  .exactOptional()
-  .describe("When the account expires, in ms since 1970; 0 for never.");
+const endsAt = time.min(0).exactOptional().describe("When the account expires; 0 for never.");
 
 const params = z.object({ login: typedLogin });
 
@@ -223,7 +220,10 @@ export const userRoutes = defineRoutes("people", {
       department,
       groups,
       release: release.exactOptional(),
-      titlesHidden: z.boolean().exactOptional(),
+      titlesHidden: z
+        .boolean()
+        .exactOptional()
+        .describe("Terminals show only the first letter of each job's title."),
       moreTime: z.boolean().exactOptional(),
       logins: z
         .array(login)
@@ -273,7 +273,7 @@ export const userRoutes = defineRoutes("people", {
         endsAt: time.min(0).exactOptional(),
         replace: z.boolean().exactOptional(),
       })
-      .describe("`endsAt` is when a loaned card expires, in ms since 1970. `replace` ends the other cards."),
+      .describe("`endsAt` is when a loaned card expires. With `replace`, the other cards stop working."),
     answer: userView,
   },
   "GET /api/v1/users/{login}/cards": {

@@ -47,11 +47,8 @@ const printLogAnswer = z.object({
 });
 export type PrintLogAnswer = z.output<typeof printLogAnswer>;
 
-const windowsName = z
-  .string()
-  .min(1)
-  .max(256)
-  .describe("A Windows printer or port name, which has at most 220 characters.");
+/** A Windows printer or port name, which has at most 220 characters. */
+const windowsName = z.string().min(1).max(256);
 
 export const printServerRoutes = defineRoutes("queues", {
   "POST /api/v1/print-servers/driver-trials": {

@@ -8,7 +8,7 @@ export const foundPrinter = z
     name: z.string().describe("The name that the printer announces, or else its address."),
     uri: z.string(),
     model: z.string().exactOptional(),
-    place: z.string().exactOptional(),
+    place: z.string().exactOptional().describe("Where the printer stands."),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
     suggested: z.string().describe("A suggested name that is URL-safe and not yet in use."),

@@ -51,7 +51,7 @@ const overrun = z
     printer: z.string(),
     counted: z.int(),
     reserved: z.int(),
-    at: z.number(),
+    at: z.number().describe("In milliseconds since 1970."),
   })
   .meta({ id: "Overrun" });
 export type OverrunView = z.output<typeof overrun>;

@@ -46,7 +46,7 @@ export const buildTariffSchema = <T extends z.ZodType>(price: T) =>
 const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
   z
     .strictObject({
-      by: z.enum(largeFormatMeasures),
+      by: z.enum(largeFormatMeasures).describe("Whether the prices are by area or by length."),
       mono: price,
       color: price,
     } satisfies ShapeOf<LargeFormatPrices>)
@@ -73,9 +73,9 @@ const pricesOut = {
   sizes: sizesOut,
   tariff: buildTariffSchema(moneyOut).exactOptional(),
   largeFormat: largeFormatOut.exactOptional(),
-  duplex: z.int(),
-  sheet: moneyOut,
-  finishing: moneyOut,
+  duplex: z.int().describe("Price of each side of a two-sided sheet, in permille of the one-sided price."),
+  sheet: moneyOut.describe("Price per sheet of paper."),
+  finishing: moneyOut.describe("Price per copy that is stapled, punched or both."),
   finishes: finishPrices(moneyOut),
   paperTypes: paperTypePrices(moneyOut),
   copier: buildCopierPricesSchema(moneyOut).describe(
@@ -124,7 +124,9 @@ export const priceRoutes = defineRoutes("prices", {
       largeFormat: buildLargeFormatSchema(amount)
         .nullable()
         .exactOptional()
-        .describe("Null removes these prices."),
+        .describe(
+          "Prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor; null removes them.",
+        ),
       duplex: z
         .int()
         .min(1)
@@ -150,7 +152,7 @@ export const priceRoutes = defineRoutes("prices", {
       groups: groups
         .exactOptional()
         .describe(
-          "Price factors by user group; replaces all stored ones. A user in several groups gets the lowest factor.",
+          "Price factors by user group, in permille; replaces all stored ones. A user in several groups gets the lowest factor.",
         ),
       vat: vat.exactOptional(),
       from: z

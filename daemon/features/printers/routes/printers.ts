@@ -33,14 +33,14 @@ export type { PrinterSwitch };
 const supply = z
   .object({
     name: z.string(),
-    level: z.int().min(0).max(100).exactOptional(),
-    some: z.literal(true).exactOptional(),
+    level: z.int().min(0).max(100).exactOptional().describe("Percent."),
+    some: z.literal(true).exactOptional().describe("Some is left, but the printer does not say how much."),
     low: z.literal(true).exactOptional(),
-    waste: z.literal(true).exactOptional(),
+    waste: z.literal(true).exactOptional().describe("A container that fills up, such as a waste toner box."),
     colors: z.array(z.string()),
   } satisfies ShapeOf<Supply>)
   .describe(
-    'A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known. `some` means that the printer only reports "not empty".',
+    'A supply as the printer reports it: toner, ink, a drum or a waste box.',
   );
 export type SupplyView = z.output<typeof supply>;
 
@@ -56,7 +56,7 @@ const paperLevel = z
 /** A fault or a low supply. `supply` is the printer's own word for the supply. */
 const alertFacts = {
   cause: z.enum(alertCauses),
-  supply: z.string().exactOptional(),
+  supply: z.string().exactOptional().describe("The printer's own word for the supply."),
   reasons: z.array(z.string()).describe("The printer's state reasons when the alert began."),
 };
 export const currentAlert = z
@@ -81,9 +81,9 @@ export const printerView = z
   .object({
     name: z.string(),
     uri: z.string(),
-    price: z.string(),
+    price: z.string().describe("The name of the price profile."),
     title: title.exactOptional(),
-    place: z.string().exactOptional(),
+    place: z.string().exactOptional().describe("Where the printer stands."),
     comment: z.string().exactOptional(),
     site: z.string().exactOptional().describe("The name of the site (location) that the printer belongs to."),
     hours: z
@@ -121,7 +121,7 @@ export const printerView = z
       .exactOptional()
       .describe("The printer does not say whether it has colour, so the box converts documents to grey."),
     duplex: z.boolean().exactOptional(),
-    askedAt: time.exactOptional(),
+    askedAt: time.exactOptional().describe("When the printer was last asked for its capabilities."),
     finishes: z.literal(true).exactOptional().describe("The printer can staple or punch."),
     options: z
       .partialRecord(optionName, z.array(z.string()))
@@ -144,7 +144,10 @@ export const printerView = z
       .describe("The SNMP version 3 user that is configured for this printer."),
     evidence: z
       .object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time })
-      .exactOptional(),
+      .exactOptional()
+      .describe(
+        "How the printer counts, as its calibration showed. `perCopy`: it reports the pages of one copy.",
+      ),
     singleCopies: z
       .literal(true)
       .exactOptional()
@@ -207,9 +210,9 @@ export const printerRoutes = defineRoutes("printers", {
     body: z.strictObject({
       uri: z.string().trim().min(1).max(1000),
       keepsDevice: z.boolean().exactOptional().describe("true: accepts no other device at the same address."),
-      price: priceName.exactOptional(),
+      price: priceName.exactOptional().describe("The name of the price profile."),
       title: titleIn,
-      place: z.string().trim().max(64).exactOptional(),
+      place: z.string().trim().max(64).exactOptional().describe("Where the printer stands."),
       comment: z.string().trim().max(200).exactOptional(),
       site: z.string().trim().max(200).exactOptional().describe("The printer's site; empty: none."),
       hours: z
@@ -248,16 +251,20 @@ export const printerRoutes = defineRoutes("printers", {
           user: z.string().trim().max(32),
           authentication: authentication.default("sha256"),
           password: snmpPassword,
-          encryption: snmpPassword,
+          encryption: snmpPassword.describe("The password for encryption."),
         })
         .exactOptional()
         .describe(
           "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned.",
         ),
-      kept: z.string().max(10_000).exactOptional(),
+      kept: z
+        .string()
+        .max(10_000)
+        .exactOptional()
+        .describe("The `kept` of a removed printer, which restores its calibration and credentials."),
       version: version.exactOptional(),
     } satisfies ShapeWith<ApiSetting>),
-    answer: z.object({ printer: printerView, reached: z.boolean(), sentence: z.string().exactOptional() }),
+    answer: z.object({ printer: printerView, reached: z.boolean().describe("Whether the printer answered."), sentence: z.string().exactOptional() }),
   },
   "GET /api/v1/printer-states": {
     summary: {

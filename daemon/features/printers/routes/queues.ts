@@ -32,17 +32,28 @@ export const queueView = z
   .object({
     name: z.string(),
     shared: sharedMark,
-    mode: z.enum(["direct", "pull", "tracked"]),
+    mode: z
+      .enum(["direct", "pull", "tracked"])
+      .describe(
+        "`direct`: prints at once. `pull`: waits for a card. `tracked`: is recorded, and never held.",
+      ),
     printers: z.array(z.string()),
     title: title.exactOptional(),
     trustedComputers: z.array(z.string()).describe("Addresses and networks whose user names are trusted."),
     release,
-    least: z.enum(["none", "named", "bound", "proven"]),
-    tell: z.enum(["auto", "held", "completed"]),
+    least: z
+      .enum(["none", "named", "bound", "proven"])
+      .describe("The least certainty about a sender at which a job gets an owner."),
+    tell: z
+      .enum(["auto", "held", "completed"])
+      .describe("The state that clients are told for a held job. `auto` chooses by the client."),
     closed: z.boolean().describe("Accepts no jobs until it is reopened."),
     paused: z.boolean().describe("Holds all jobs, or only new ones, until it is resumed."),
     driver: queueDriver.exactOptional(),
-    raw: z.boolean().exactOptional(),
+    raw: z
+      .boolean()
+      .exactOptional()
+      .describe("Documents pass byte for byte, also those that cannot be counted."),
     default: z.boolean(),
     defaults: queueDefaults.describe("Default print options."),
     uri: z.string(),
@@ -84,7 +95,11 @@ export const queueRoutes = defineRoutes("queues", {
     params: queue,
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
-      mode: z.enum(["direct", "pull", "tracked"]),
+      mode: z
+        .enum(["direct", "pull", "tracked"])
+        .describe(
+          "`direct`: prints at once. `pull`: waits for a card. `tracked`: is recorded, and never held.",
+        ),
       printers: z
         .array(printerName)
         .min(1)
@@ -96,8 +111,14 @@ export const queueRoutes = defineRoutes("queues", {
         .max(maxQueuePrinters)
         .exactOptional()
         .describe("Computers that sign people in: the user name they give is trusted as a sign-in."),
-      least: z.enum(["none", "named", "bound", "proven"]).exactOptional(),
-      tell: z.enum(["auto", "held", "completed"]).exactOptional(),
+      least: z
+        .enum(["none", "named", "bound", "proven"])
+        .exactOptional()
+        .describe("The least certainty about a sender at which a job gets an owner."),
+      tell: z
+        .enum(["auto", "held", "completed"])
+        .exactOptional()
+        .describe("The state that clients are told for a held job. `auto` chooses by the client."),
       release: release.exactOptional(),
       closed: z.boolean().exactOptional(),
       paused: z.boolean().exactOptional(),
@@ -123,7 +144,7 @@ export const queueRoutes = defineRoutes("queues", {
     },
     who: "operator",
     permission: "queues.change",
-    answer: z.object({ zone: z.string() }),
+    answer: z.object({ zone: z.string().describe("The records, as a DNS zone file.") }),
   },
   "POST /api/v1/queues/zone/check": {
     summary: {

@@ -43,13 +43,16 @@ const auditEntry = z
     details: z
       .array(z.string())
       .describe("Further facts in the reader's language, such as a value before and after."),
-    address: z.string().exactOptional().describe("For a sign-in or a try: the client's address."),
+    address: z.string().exactOptional().describe("For a sign-in or an attempt: the client's address."),
     failed: z.literal(true).exactOptional().describe("Marks a failed attempt, a lock or a refusal."),
   })
   .meta({ id: "AuditEntry" });
 export type AuditEntry = z.output<typeof auditEntry>;
 
-const auditPage = z.object({ entries: z.array(auditEntry), next: z.int().exactOptional() });
+const auditPage = z.object({
+  entries: z.array(auditEntry),
+  next: z.int().exactOptional().describe("The cursor for the next page; absent on the last one."),
+});
 export type AuditPage = z.output<typeof auditPage>;
 
 const changesQuery = z.strictObject({ ...changeFilter, ...paging });

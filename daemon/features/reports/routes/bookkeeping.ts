@@ -18,8 +18,10 @@ const settingsView = z
   .object({
     journalCode: z.string(),
     language: z.enum(["fr", "en"]),
-    firstMonth: z.int(),
-    siren: z.string(),
+    firstMonth: z.int().describe("The month in which the financial year begins."),
+    siren: z
+      .string()
+      .describe("The French company number with which the name of a FEC file begins. May be empty."),
     accounts,
     version: version.describe("0 until the settings are first saved. They are then only a proposal."),
     presets: z.record(z.enum(chartNames), accounts),
@@ -50,7 +52,7 @@ const settingsChange = z.strictObject({
     .overwrite((typed) => typed.replace(/\s/g, ""))
     .regex(/^(\d{9})?$/)
     .exactOptional()
-    .describe("Begins the name of a FEC file. May be empty."),
+    .describe("The French company number with which the name of a FEC file begins. May be empty."),
   preset: z
     .enum(chartNames)
     .exactOptional()
@@ -62,13 +64,11 @@ export type BookkeepingChange = z.output<typeof settingsChange>;
 
 const summaryView = z
   .object({
-    entries: z.int().describe("The number of the month's entries, and the sum of their debits."),
+    entries: z.int().describe("The number of the month's entries. `total` is the sum of their debits."),
     total: moneyOut,
-    credit: moneyOut.describe(
-      "At the month's end: people's own credit that is still owed to them, their free credit, and what they owe.",
-    ),
-    freeCredit: moneyOut,
-    debts: moneyOut,
+    credit: moneyOut.describe("People's own credit that is still owed to them at the month's end."),
+    freeCredit: moneyOut.describe("People's free credit at the month's end."),
+    debts: moneyOut.describe("What people owe at the month's end."),
     unknownAccounts: z
       .array(z.string())
       .describe(

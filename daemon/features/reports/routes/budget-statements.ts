@@ -17,7 +17,9 @@ const statementView = z
     name: z.string(),
     title: z.string(),
     code: z.string().exactOptional().describe("The budget's accounting code when the month was closed."),
-    opening: moneyOut.describe("`opening` + `allocated` − `charged` + `refunded` = `closing`."),
+    opening: moneyOut.describe(
+      "The balance at the start: `opening` + `allocated` − `charged` + `refunded` = `closing`.",
+    ),
     allocated: moneyOut.describe("Allocations and refills, less what was taken back."),
     charged: moneyOut.describe("Includes the charges that were moved to the budget."),
     refunded: moneyOut.describe("Includes the charges that were moved to another payer."),

@@ -16,15 +16,15 @@ const day = z.iso.date().exactOptional();
 
 const reading = meterReading
   .extend({
-    row: z.int().describe("The number and the hash of its row in the ledger's chain."),
-    hash: z.string(),
+    row: z.int().describe("The sequence number of its row in the ledger."),
+    hash: z.string().describe("The row's hash in the ledger's chain, in hexadecimal."),
     pages: z
       .int()
       .exactOptional()
       .describe(
-        "The pages since the device's previous reading in the list; or `break`, why they are unknown.",
+        "The pages since the device's previous reading in the list.",
       ),
-    break: z.enum(meterBreakCauses).exactOptional(),
+    break: z.enum(meterBreakCauses).exactOptional().describe("Why `pages` is unknown."),
   })
   .meta({ id: "MeterReading" });
 export type ReadingView = z.output<typeof reading>;

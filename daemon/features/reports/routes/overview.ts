@@ -27,7 +27,7 @@ const month = z.object({
   costsBefore: z
     .array(moneyOut)
     .exactOptional()
-    .describe("The same for each day of that month one year earlier. Absent if that month cost nothing."),
+    .describe("Like `costs`, for that month one year earlier. Absent if that month cost nothing."),
 });
 export type MonthView = z.output<typeof month>;
 

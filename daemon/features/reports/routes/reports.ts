@@ -67,7 +67,7 @@ const row = z.object({
     .exactOptional()
     .describe("Marks the row that sums up everything not listed separately."),
   name: z.string(),
-  values: z.array(z.number().nullable()),
+  values: z.array(z.number().nullable()).describe("The figures, in the order of their `columns`."),
   texts: z
     .array(z.string())
     .exactOptional()
@@ -80,7 +80,9 @@ const row = z.object({
 
 const measures = z
   .object({ cost: z.int(), pages: z.int(), saved: z.int(), savedSheets: z.int() })
-  .describe("`cost` is what was charged plus offered pages at list price, less refunds.");
+  .describe(
+    "`cost` is what was charged plus offered pages at list price, less refunds. It and `saved` are in ten-thousandths of the currency unit.",
+  );
 export type Measures = z.output<typeof measures>;
 const compared = z
   .object({ now: measures, before: measures.exactOptional() })

@@ -16,8 +16,8 @@ export const timelineRoutes = defineRoutes("people", {
     permission: "people.see",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
-      from: nonNegativeInt.exactOptional(),
-      to: nonNegativeInt.exactOptional(),
+      from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
+      to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
       state: timelineState.exactOptional(),
       printer: printerName.exactOptional(),
       before: nonNegativeInt
@@ -36,7 +36,7 @@ export const timelineRoutes = defineRoutes("people", {
         .int()
         .exactOptional()
         .describe("How many jobs that wait or print now were left out because of `live`."),
-      next: z.int().exactOptional(),
+      next: z.int().exactOptional().describe("The cursor for the next page; absent on the last one."),
     }),
   },
 });

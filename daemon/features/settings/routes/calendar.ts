@@ -26,13 +26,17 @@ const publicFields = {
 
 export const whenClosed = z
   .union([z.literal("everybody"), z.array(unitName).max(20).readonly()])
-  .describe("Who may print and copy while the place is closed: everybody, or these groups.");
+  .describe("Who may print and copy while the establishment is closed: everybody, or these groups.");
 
 const dates = z.array(day).readonly().exactOptional();
 
 export const calendarView = z.object({
   ...publicFields,
-  closures: publicFields.closures.exactOptional().describe("Absent until the place has listed them."),
+  closures: publicFields.closures
+    .exactOptional()
+    .describe(
+      "First and last days: dates, or MM-DD for every year. Absent until the establishment has listed them.",
+    ),
   fixedStarts: z
     .object({ term: dates, year: dates })
     .exactOptional()

@@ -48,7 +48,7 @@ const establishmentView = z
     publicAddress: z.string().exactOptional(),
     streetAddress: z.string().exactOptional(),
     kind: z.enum(placeKinds),
-    vocabulary: z.enum(placeKinds).describe("The kind whose words the place uses."),
+    vocabulary: z.enum(placeKinds).describe("The kind of establishment whose vocabulary the pages use."),
     tabs: z
       .array(z.enum(tabTopics))
       .exactOptional()
@@ -57,7 +57,9 @@ const establishmentView = z
       ),
     languages: offeredLanguages
       .exactOptional()
-      .describe("Absent until the place has chosen: every language is offered."),
+      .describe(
+        "The offered languages, of which the first is the default. Absent until chosen: every language is offered.",
+      ),
     ...usage,
     ...calendarView.shape,
     version,
@@ -81,7 +83,10 @@ const establishmentChange = z.strictObject({
     .enum(placeKinds)
     .exactOptional()
     .describe("The first choice on an empty box also presets the calendar, and printing without an account."),
-  presets: z.boolean().exactOptional().describe("False keeps even that first choice to words and tabs."),
+  presets: z
+    .boolean()
+    .exactOptional()
+    .describe("With false, even the first choice of `kind` changes only vocabulary and tabs."),
   vocabulary: z.enum(placeKinds).exactOptional(),
   tabs: z.array(z.enum(tabTopics)).max(tabTopics.length).exactOptional(),
   languages: offeredLanguages.exactOptional(),

@@ -11,7 +11,9 @@ const placeView = z
     currencyFixed: z
       .boolean()
       .describe("The currency can no longer change, because money has already been booked in it."),
-    whenClosed: whenClosed.describe("It is set with the establishment, whose own view is public."),
+    whenClosed: whenClosed.describe(
+      "Who may print and copy while the establishment is closed. `PUT /api/v1/establishment` sets it.",
+    ),
   })
   .meta({ id: "Place" });
 export type LocaleView = z.output<typeof placeView>;

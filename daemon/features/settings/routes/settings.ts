@@ -16,7 +16,7 @@ export const settingView = z
       .string()
       .describe("The setting's section. This, `label`, `what` and `mustBe` are in the reader's language."),
     label: z.string(),
-    what: z.string(),
+    what: z.string().describe("What the setting does."),
     mustBe: z.string(),
     example: z.string(),
     kind: z.enum(["text", "name", "whole", "size", "duration", "choice", "yes", "address", "list"]),
@@ -149,6 +149,8 @@ export const settingsRoutes = defineRoutes("settings", {
     permission: "box.change",
     ...usualSafeguards,
     audit: { act: "restart asked", when: "after" },
-    answer: z.object({ startedAt: time }),
+    answer: z.object({
+      startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+    }),
   },
 });

@@ -67,8 +67,8 @@ export const passkeyList = z.object({
       name: z.string(),
       host: z.string().describe("The host name that the passkey was made for."),
       usable: z.boolean().describe("Whether it works at the address that the browser has opened."),
-      addedAt: z.number(),
-      usedAt: z.number().exactOptional(),
+      addedAt: z.number().describe("In milliseconds since 1970."),
+      usedAt: z.number().exactOptional().describe("In milliseconds since 1970."),
     }),
   ),
 });

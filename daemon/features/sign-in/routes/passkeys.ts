@@ -23,9 +23,13 @@ export const passkeyRoutes = defineRoutes("me", {
   "GET /api/v1/me/passkeys": {
     summary: { en: "My passkeys", fr: "Mes clés d'accès" },
     ...own,
-    query: z
-      .object({ origin: z.string().max(300).exactOptional() })
-      .describe("The origin of the page that asks, since browsers send no Origin header with a GET."),
+    query: z.object({
+      origin: z
+        .string()
+        .max(300)
+        .exactOptional()
+        .describe("The origin of the page that asks, since browsers send no Origin header with a GET."),
+    }),
     answer: passkeyList,
   },
   "POST /api/v1/me/passkeys/challenge": {
@@ -45,7 +49,7 @@ export const passkeyRoutes = defineRoutes("me", {
     ...own,
     reauthentication: "always",
     body: z.strictObject({ name: passkeyName, credential: attestation }),
-    answer: z.object({ recovery: z.array(z.string()) }),
+    answer: z.object({ recovery: z.array(z.string()).describe("The new recovery codes.") }),
   },
   // A credential's id can be longer than a part of a path may be, so these two take it in the body.
   "POST /api/v1/me/passkeys/rename": {

@@ -47,7 +47,7 @@ export const secondFactorRoutes = defineRoutes("me", {
       code: factorCode,
       before: factorCode.exactOptional(),
     }),
-    answer: z.object({ recovery: z.array(z.string()) }),
+    answer: z.object({ recovery: z.array(z.string()).describe("The new recovery codes.") }),
   },
   "POST /api/v1/me/second-factor/remove": {
     summary: {

@@ -116,7 +116,7 @@ export const sessionRoutes = defineRoutes("session", {
         code: factorCode.exactOptional(),
         passkey: assertion.exactOptional(),
       })
-      .describe("`link` is the part of the address behind its `#`."),
+      .describe("`link` is the fragment of the link's URL."),
     answer: sessionView,
   },
   "POST /api/v1/session/proof": {

@@ -26,7 +26,7 @@ const optionalText = (maxLength: number) => z.string().trim().max(maxLength).exa
 /** The fields that an administrator can edit. An empty string clears a field. */
 const editableFields = {
   title: optionalText(64),
-  client: optionalText(256),
+  client: optionalText(256).describe("The client id that the service gave to the box."),
   issuer: optionalText(1024),
   certificate: optionalText(20_000),
   signOut: optionalText(1024),
@@ -43,7 +43,10 @@ const editableFields = {
   attribute: optionalText(256),
   groupsAttribute: optionalText(256),
   departmentAttribute: optionalText(256),
-  finds: z.enum(matchedFields).exactOptional(),
+  finds: z
+    .enum(matchedFields)
+    .exactOptional()
+    .describe("The user's field that is compared with the name from the service."),
   domain: optionalText(253),
   fenced: z
     .boolean()
@@ -60,7 +63,10 @@ const editableFields = {
     .max(50)
     .exactOptional()
     .describe("Domains whose people are let in as well."),
-  addsPeople: z.boolean().exactOptional(),
+  addsPeople: z
+    .boolean()
+    .exactOptional()
+    .describe("Whether a first sign-in creates a user who does not exist."),
   offered: z.boolean().exactOptional(),
   forOperators: z
     .boolean()
@@ -74,10 +80,14 @@ export const signInServiceView = z
     kind: z.enum(providerKinds),
     address: z.string(),
     ...editableFields,
-    finds: z.enum(matchedFields),
-    addsPeople: z.boolean(),
+    finds: z
+      .enum(matchedFields)
+      .describe("The user's field that is compared with the name from the service."),
+    addsPeople: z.boolean().describe("Whether a first sign-in creates a user who does not exist."),
     offered: z.boolean(),
-    forOperators: z.boolean(),
+    forOperators: z
+      .boolean()
+      .describe("Whether the service may sign in people who have a role. A new one may not."),
     secret: z.boolean().describe("Whether a client secret is stored. The secret itself is never returned."),
     register: z
       .object({
@@ -97,7 +107,7 @@ export const signInServiceView = z
       } satisfies ShapeOf<MetadataRead>)
       .exactOptional()
       .describe(
-        "When the metadata was last read from its address, until when it holds, and why the last try failed.",
+        "When the metadata was last read from its address, until when it is valid, and why the last attempt failed.",
       ),
     version,
   } satisfies ShapeWithEdited<typeof providerFields, Unlisted>)
@@ -112,16 +122,13 @@ export const signInTrialView = z
       .object({ login: z.string(), name: z.string() })
       .exactOptional()
       .describe("The user that this sign-in maps to. Absent if no user matches."),
-    groups: z
-      .array(z.string())
-      .exactOptional()
-      .describe("The groups and the department that this sign-in would bring."),
+    groups: z.array(z.string()).exactOptional().describe("The groups that this sign-in would give the user."),
     department: z.string().exactOptional(),
     advice: z
       .array(z.object({ code: z.enum(adviceCodes), value: z.string().exactOptional(), text: z.string() }))
       .exactOptional()
       .describe("What has to be changed, at the service or here."),
-    signOut: z.string().exactOptional().describe("SAML: the address that goes on to try the sign-out."),
+    signOut: z.string().exactOptional().describe("SAML: the address to open in order to test signing out."),
   })
   .meta({ id: "SignInTrial" });
 export type SignInTrialView = z.output<typeof signInTrialView>;

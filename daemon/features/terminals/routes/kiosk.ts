@@ -11,9 +11,6 @@ const screenId = z.string().min(8).max(128);
 
 const screen = z
   .custom<Screen>((value) => typeof value === "object" && value !== null)
-  .describe(
-    "The state of the terminal's session, for the kiosk page to draw (see `Screen` in daemon/terminals/screen.ts). It never contains secrets or the digits of a code that the user is typing.",
-  )
   .meta({ id: "KioskScreen", type: "object" });
 
 const printers = z.array(
@@ -148,7 +145,7 @@ export const kioskRoutes = defineRoutes("screen", {
       cards: cards
         .exactOptional()
         .describe(
-          "The terminal counts the cards presented to it. This is the count at the time when the kiosk drew the screen that the user touched. If another card has been presented since, the key presses are ignored.",
+          "The number of cards that had been presented when the touched screen was drawn. If another card has been presented since, the keys are ignored.",
         ),
     }),
     answer: done,

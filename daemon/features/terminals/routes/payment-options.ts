@@ -16,14 +16,14 @@ export function buildPaymentOptions(amount: z.ZodType<number, number>) {
     coin: amount.exactOptional(),
     key: z.enum(["serial", "cipher"]).exactOptional(),
   });
-  const intake = z.union([z.literal(0), busAddress]).describe("CcTalk address; 0: none.");
+  const intake = z.union([z.literal(0), busAddress]).describe("ccTalk address; 0: none.");
   const byPosition = z
     .array(amount)
     .max(16)
     .describe("Values by position, if the device does not name them.");
   return z
     .strictObject({
-      acceptor: intake,
+      acceptor: intake.describe("The ccTalk address of the coin acceptor; 0: none."),
       validator: intake,
       validatorCheck: z.enum(["crc", "sum"]),
       coins: byPosition,
@@ -37,10 +37,12 @@ export function buildPaymentOptions(amount: z.ZodType<number, number>) {
       cardMs: z.int().min(5_000).max(300_000).describe("Time to present a bank card."),
       price: amount,
       reader: z.string().max(64).describe("The reader at the dispenser's slot; empty: any."),
-      give: contact,
-      given: contact,
-      empty: contact,
-      emptyWhen: z.enum(["closed", "open"]),
+      give: contact.describe("The number of the relay that requests a card."),
+      given: contact.describe("The number of the input that counts dispensed cards."),
+      empty: contact.describe("The number of the input that signals an empty dispenser."),
+      emptyWhen: z
+        .enum(["closed", "open"])
+        .describe("The state of the `empty` contact when no cards are left."),
     })
     .partial();
 }

@@ -16,14 +16,25 @@ const characters = z.int().min(1).max(64);
 
 export const cardForm = z
   .strictObject({
-    cutStart: characters.exactOptional(),
-    cutEnd: characters.exactOptional(),
-    written: z.enum([...notation, "text"]).exactOptional(),
+    cutStart: characters.exactOptional().describe("How many characters are removed at this end."),
+    cutEnd: characters.exactOptional().describe("How many characters are removed at this end."),
+    written: z
+      .enum([...notation, "text"])
+      .exactOptional()
+      .describe(
+        "The reader's notation. `facility`: a facility code and a five-digit number. `text` is left unchanged.",
+      ),
     bits: bits.exactOptional(),
     reverse: z.boolean().exactOptional(),
-    dropParity: z.boolean().exactOptional(),
-    keepBits: bits.exactOptional(),
-    write: z.enum(notation).exactOptional(),
+    dropParity: z
+      .boolean()
+      .exactOptional()
+      .describe("Drops the first and the last bit, which are the parity bits of Wiegand formats."),
+    keepBits: bits.exactOptional().describe("Keeps only this many low bits."),
+    write: z
+      .enum(notation)
+      .exactOptional()
+      .describe("The notation of the result; the reader's own if absent."),
     digits: characters.exactOptional(),
   } satisfies ShapeOf<CardForm>)
   .describe(

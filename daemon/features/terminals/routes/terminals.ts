@@ -36,7 +36,7 @@ export const terminalDevice = z
     profile: z.string().exactOptional().describe("The reader profile that the device uses."),
     payment: paymentDeviceView.exactOptional(),
     changedAt: time.exactOptional().describe("When the device's state last changed."),
-    heardAt: time.exactOptional(),
+    heardAt: time.exactOptional().describe("When the device last read a usable card or had a key pressed."),
     droppedAt: time
       .exactOptional()
       .describe("When the reader last read something that was not a usable card."),
@@ -62,7 +62,7 @@ export const screenView = z
     terminal: z.string(),
     state: z.string(),
     lines: z.array(z.string()),
-    twoLines: z.tuple([z.string(), z.string()]),
+    twoLines: z.tuple([z.string(), z.string()]).describe("The same screen for a display of two lines."),
   })
   .describe("Current screen of a terminal, rendered by the box in the caller's language.")
   .meta({ id: "Screen" });

@@ -53,7 +53,7 @@ export const walkUpRoutes = defineRoutes("me", {
     body: z.strictObject({ key: z.string().max(200), code: visitCode.exactOptional() }),
     answer: visitReceipt.extend({
       at: time,
-      issuer: z.string().exactOptional(),
+      issuer: z.string().exactOptional().describe("Who issues the receipt."),
       currency: z.string(),
       zone: z.string(),
       vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>)),

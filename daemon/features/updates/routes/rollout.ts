@@ -13,7 +13,7 @@ const rolloutView = z
     release: release.exactOptional(),
     boxes: z
       .array(z.object({ id: z.string(), name: z.string(), stage: z.enum(boxStages), sentence: z.string() }))
-      .describe("All boxes in the order of their turns, while the update is running or stopped."),
+      .describe("All boxes in the order in which they are updated, while the update is running or stopped."),
   })
   .meta({ id: "Rollout" });
 export type RolloutView = z.output<typeof rolloutView>;

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { time } from "#http/schemas/shapes.ts";
 
-export const release = z.object({ version: z.string(), built: time });
+export const release = z.object({ version: z.string(), built: time.describe("When the release was built.") });
 
 const updateView = z
   .object({

@@ -10,9 +10,13 @@ const personName = z
   .exactOptional()
   .describe("Absent if the person was erased, or is outside the caller's sites and departments.");
 
-const memberSearch = z
-  .strictObject({ search: z.string().max(100).exactOptional() })
-  .describe("Lists only the members whose name or login contains each word.");
+const memberSearch = z.strictObject({
+  search: z
+    .string()
+    .max(100)
+    .exactOptional()
+    .describe("Lists only the members whose name or login contains each word."),
+});
 
 const budgetUse = z
   .object({
@@ -23,7 +27,7 @@ const budgetUse = z
       .describe("The first day of the current period of refills, or else of the school year."),
     spenders: z
       .array(z.object({ name: personName, amount: moneyOut }))
-      .describe("Each person's charges less refunds since that day."),
+      .describe("Each person's charges less refunds, from the day in `since`."),
     movements: z
       .array(
         z.object({

@@ -53,7 +53,7 @@ export const budgetView = z
       .exactOptional()
       .describe("The groups of its department that it pays for. Absent if it pays for everybody there."),
     unlimited: z.boolean().describe("True if it goes on paying when it is empty."),
-    code: z.string().exactOptional(),
+    code: z.string().exactOptional().describe("Its accounting code."),
     refill: z
       .object({
         way,
@@ -74,7 +74,7 @@ export const budgetView = z
       .object({ spent: moneyOut, prospect: z.enum(budgetProspects), runsOut: z.iso.date().exactOptional() })
       .exactOptional()
       .describe(
-        "In a list that was asked for it: what the budget has spent in the place's year, and whether it will last.",
+        "With the parameter `outlook`: what the budget has spent in the establishment's year, and whether it will last.",
       ),
     version,
   })
@@ -154,9 +154,12 @@ export const budgetRoutes = defineRoutes("books", {
     ...usualSafeguards,
     params: budgetParams,
     body: z.strictObject({
-      pays: z.boolean().exactOptional(),
+      pays: z
+        .boolean()
+        .exactOptional()
+        .describe("True if it pays for its members wherever nothing else is set or chosen."),
       groups: budgetGroups.nullable().exactOptional(),
-      unlimited: z.boolean().exactOptional(),
+      unlimited: z.boolean().exactOptional().describe("True if it goes on paying when it is empty."),
       code: z.string().trim().max(64).exactOptional().describe("An empty value removes the code."),
       refill: refill.nullable().exactOptional().describe("`null` ends the refills."),
       share: z

@@ -22,7 +22,7 @@ import { ruleView } from "./rules.ts";
 const disagreement = z.object({
   about: z.enum(settingSubjects),
   function: z.enum(printerFunctions).exactOptional(),
-  winner: z.string().describe("The group whose setting applies instead, and to how many people."),
+  winner: z.string().describe("The group whose setting applies instead, to as many people as `people` says."),
   people: z.int(),
   never: z.literal(true).exactOptional().describe("Set if that group says `never`."),
   freesOnlyThem: z
@@ -77,7 +77,7 @@ const loss = somePeople.extend({
   price: z.string().exactOptional(),
   by: z
     .enum(winnerKinds)
-    .describe("What wins for most of them, with its title if it is a group or a budget."),
+    .describe("What wins for most of them. `winner` is its title if it is a group or a budget."),
   winner: z.string().exactOptional(),
   isPartial: z
     .boolean()
@@ -118,16 +118,16 @@ const card = z.object({
     .describe("Its share of the price in each profile that has one."),
   disagreements: z
     .array(disagreement)
-    .describe(
-      "Where its settings lose to another group's: the ten that concern the most people, and their number.",
-    ),
+    .describe("Where its settings lose to another group's: the ten that concern the most people."),
   disagreementCount: z.int(),
   obstacle: z.enum(obstacles).exactOptional().describe("Why none of its people can print."),
   isUnpaid: z
     .literal(true)
     .exactOptional()
     .describe("Set if its people prepay, and none has enough credit for a page."),
-  terms: printTerms.describe("What sample jobs come to for most of its people, or would for the first."),
+  terms: printTerms.describe(
+    "The payer, quotas and printers that apply to most of its people, or would apply to its first member.",
+  ),
   details: details.describe("What holds besides the payer, for the people whose payer it is."),
   permitted: z
     .array(z.enum(printerFunctions))
@@ -139,8 +139,14 @@ const card = z.object({
     ),
   prepays: z
     .boolean()
-    .describe("True if it is set to pay from its credit, or else if the groups of most of its people are."),
-  excepted: z.int().describe("The number of people in the exceptions that no card below tells."),
+    .describe(
+      "True if its people are set to pay from their credit, by this group or else by the groups of most of them.",
+    ),
+  excepted: z
+    .int()
+    .describe(
+      "The number of people in the exceptions that the cards of the groups inside this one do not show.",
+    ),
   inherits: z
     .array(z.enum(termTopics))
     .describe(
@@ -172,21 +178,19 @@ const budgets = z.array(
   }),
 );
 
-const overviewQuery = z
-  .strictObject({
-    search: z.string().max(100).exactOptional(),
-    warned: queryBoolean.exactOptional().describe("Finds only the groups with a warning."),
-    plain: queryBoolean
-      .exactOptional()
-      .describe("With `false`, leaves out the groups that differ in nothing from the card above."),
-    limit: z.coerce.number().int().min(0).max(1_000_000).exactOptional(),
-    include: z
-      .string()
-      .max(1000)
-      .exactOptional()
-      .describe("A group whose card is wanted whatever the other parameters say."),
-  })
-  .describe("Without any parameter, the answer has every card. It always has everybody's.");
+const overviewQuery = z.strictObject({
+  search: z.string().max(100).exactOptional(),
+  warned: queryBoolean.exactOptional().describe("Finds only the groups with a warning."),
+  plain: queryBoolean
+    .exactOptional()
+    .describe("With `false`, leaves out the groups that differ in nothing from the card above."),
+  limit: z.coerce.number().int().min(0).max(1_000_000).exactOptional(),
+  include: z
+    .string()
+    .max(1000)
+    .exactOptional()
+    .describe("A group whose card is wanted whatever the other parameters say."),
+});
 export type OverviewQuery = z.output<typeof overviewQuery>;
 
 const outline = z.object({
@@ -203,7 +207,11 @@ const outline = z.object({
 
 const overview = z
   .object({
-    cards: z.array(card).describe("Each group after the first group that it is in. Everybody comes last."),
+    cards: z
+      .array(card)
+      .describe(
+        "A card for each group, after that of the first group that it is in. Everybody's is always there, and comes last.",
+      ),
     outline: outline
       .exactOptional()
       .describe("Describes the whole list. Set if the request has a parameter."),

@@ -5,7 +5,7 @@ import { pageQuery } from "#http/schemas/lists.ts";
 import { done, purse, purseStanding, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 const kind = z.enum(["user", "group"]);
-const params = z.object({ kind, name: text }).describe("Login of a user, or the name of a group.");
+const params = z.object({ kind, name: text.describe("A login, or the name of a group.") });
 const pays = z
   .union([purse, z.literal("department")])
   .describe("A purse, or `department` for the budget of each person's own department.");
@@ -63,7 +63,14 @@ export const payerRoutes = defineRoutes("people", {
     permission: "local.change",
     ...usualSafeguards,
     params,
-    body: z.strictObject({ pays, allowsCredit: z.boolean().default(true), version: version.exactOptional() }),
+    body: z.strictObject({
+      pays,
+      allowsCredit: z
+        .boolean()
+        .default(true)
+        .describe("True if people may choose to pay from their own credit instead."),
+      version: version.exactOptional(),
+    }),
     answer: payerView,
   },
   "DELETE /api/v1/payers/{kind}/{name}": {

@@ -44,7 +44,7 @@ export type OpenPrintApproval = z.output<typeof openPrintApproval>;
 const decision = z.strictObject({
   number: z.int().min(1).describe("The number of the request that was shown."),
   approves: z.boolean(),
-  reason: text.exactOptional().describe("A word for the job's owner."),
+  reason: text.exactOptional().describe("A message for the job's owner."),
 });
 
 export const printApprovalRoutes = defineRoutes("me", {

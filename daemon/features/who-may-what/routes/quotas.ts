@@ -6,13 +6,23 @@ import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { done, text, version } from "#http/schemas/shapes.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
-const params = z
-  .object({ kind: ownerKind, name: z.string().trim().min(1).max(200) })
-  .describe("Login of a user, or the name of a group, a department or an activity.");
+const params = z.object({
+  kind: ownerKind,
+  name: z
+    .string()
+    .trim()
+    .min(1)
+    .max(200)
+    .describe("A login, or the name of a group, a department or an activity."),
+});
 const span = z.enum(spans);
 const beyond = z.enum(beyondQuotaChoices);
 const limit = z.int().min(0).max(1e13);
-const limits = { pages: limit.exactOptional(), color: limit.exactOptional(), amount: limit.exactOptional() };
+const limits = {
+  pages: limit.exactOptional(),
+  color: limit.exactOptional(),
+  amount: limit.exactOptional().describe("Money is in ten-thousandths of the currency unit."),
+};
 
 /** Present if the quota offers what it counts. Beyond it a job is refused, or paid from credit. */
 const offer = { offered: z.literal(true).exactOptional(), beyond: beyond.exactOptional() };
@@ -35,7 +45,7 @@ export const quotaLine = z
     kind: ownerKind,
     name: z.string(),
     unit: z.enum([...quotaUnits, "sheets"]),
-    limit: z.int(),
+    limit: z.int().describe("Money is in ten-thousandths of the currency unit."),
     nextLimit: z.int().exactOptional().describe("Set if the next period has another limit."),
     isIdle: z
       .literal(true)
@@ -48,7 +58,7 @@ export const quotaLine = z
       .array(
         z.object({
           box: z.string(),
-          amount: z.int(),
+          amount: z.int().describe("Money is in ten-thousandths of the currency unit."),
           cutOff: z.literal(true).exactOptional().describe("True if the box is unreachable."),
         }),
       )
@@ -91,7 +101,10 @@ export const quotaRoutes = defineRoutes("people", {
     params,
     body: z.strictObject({
       ...limits,
-      sheets: z.boolean().default(false),
+      sheets: z
+        .boolean()
+        .default(false)
+        .describe("True if `pages` counts sheets of paper instead of printed sides."),
       offered: z
         .boolean()
         .default(false)

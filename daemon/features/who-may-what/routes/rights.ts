@@ -10,7 +10,9 @@ const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
 const functions = z.array(z.enum(printerFunctions));
 export const rightsRow = z.object({
   group: z.string(),
-  all: ticks.describe("Rights that apply at every printer. Here and below, a `never` reads `false`."),
+  all: ticks.describe(
+    "Rights that apply at every printer. Here, in `printerGroups` and in `printers`, a `never` reads `false`.",
+  ),
   printerGroups: z
     .record(z.string(), ticks)
     .exactOptional()
@@ -101,7 +103,9 @@ export const rightRoutes = defineRoutes("people", {
     ...usualSafeguards,
     params: z.object({ group: text }),
     body: z.strictObject({
-      ticks: z.partialRecord(z.enum(printerFunctions), z.union([z.boolean().nullable(), z.literal("never")])),
+      ticks: z
+        .partialRecord(z.enum(printerFunctions), z.union([z.boolean().nullable(), z.literal("never")]))
+        .describe("The rights to set, by function."),
       liftsNever: z
         .boolean()
         .exactOptional()

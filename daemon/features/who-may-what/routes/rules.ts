@@ -93,16 +93,21 @@ const actionSchema = <P extends z.ZodType>(printer: P) =>
     z.strictObject({ do: z.literal("suggest"), printer }),
     z.strictObject({ do: z.literal("redirect"), printer }),
     z.strictObject({ do: z.literal("activity"), activity: text }),
-    /** Stamps name, date, printer, number and `message` at the foot of each side; with `diagonal`, also across it. */
-    z.strictObject({
-      do: z.literal("watermark"),
-      message: text.max(maxWatermarkMessageLength).exactOptional(),
-      diagonal: z.literal(true).exactOptional(),
-    }),
-    /** Sends a mail to this address for each matching print. */
-    z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
-    /** Share of the price that is paid, in permille. */
-    z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
+    z
+      .strictObject({
+        do: z.literal("watermark"),
+        message: text.max(maxWatermarkMessageLength).exactOptional(),
+        diagonal: z.literal(true).exactOptional(),
+      })
+      .describe(
+        "Stamps name, date, printer, number and `message` at the foot of each side; with `diagonal`, also across it.",
+      ),
+    z
+      .strictObject({ do: z.literal("mail"), to: z.email().max(254) })
+      .describe("Sends a mail to this address for each matching print."),
+    z
+      .strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) })
+      .describe("Share of the price that is paid, in permille."),
   ]);
 
 const ruleFields = {
@@ -148,7 +153,7 @@ export const ruleRoutes = defineRoutes("prices", {
     body: z.strictObject({ rule }),
     answer: z.object({
       looked: z.int().describe("Number of past prints that the rule was tested against."),
-      touched: z.int(),
+      touched: z.int().describe("How many of those prints the rule matched."),
       saved: z.object({ amount: moneyOut, sheets: z.int() }),
       unknown: z
         .array(z.enum(unrecordedFacts))
@@ -180,7 +185,7 @@ export const ruleRoutes = defineRoutes("prices", {
     permission: "local.change",
     answer: z.object({
       now: rulesView,
-      before: z.array(rulesView),
+      before: z.array(rulesView).describe("The earlier versions."),
       people: z
         .array(z.object({ login: z.string(), name: z.string() }))
         .describe("The people whom the present rules mention by login."),

@@ -31,11 +31,10 @@ const trialView = z
     title: z.string().describe("The verdict in a few words."),
     summary: z
       .string()
-      .describe("What the print costs the person, or else the first way out, or else why it is refused."),
-    code: z
-      .string()
-      .exactOptional()
-      .describe("The code of the refusal or the question, and the sentence that a terminal shows for it."),
+      .describe(
+        "What the print costs the person, or else the first change that would let it print, or else why it is refused.",
+      ),
+    code: z.string().exactOptional().describe("The code of the refusal or the question."),
     sentence: z.string().exactOptional(),
     queue: z.string().exactOptional(),
     cost: z.object(price).exactOptional().describe("Absent if the print is refused before it has a price."),

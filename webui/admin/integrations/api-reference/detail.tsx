@@ -7,7 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import classes from "./api.module.css";
 import { buildCurlExample } from "./example.ts";
-import { CallParameters, describeType, SchemaFields } from "./fields.tsx";
+import { CallParameters, Description, describeType, SchemaFields } from "./fields.tsx";
 import { type Call, resolveSchema } from "./openapi.ts";
 
 interface Props {
@@ -77,6 +77,7 @@ function Body({ document, content, isAnswer = false }: BodyProps) {
           {describeType(words, document, schema)}
         </Text>
       )}
+      <Description document={document} schema={schema} />
       <SchemaFields document={document} schema={schema} isAnswer={isAnswer} />
       <details className={classes.raw}>
         <summary>{say("api.schema")}</summary>

@@ -1,6 +1,6 @@
 // Lists a schema's fields with their types, and nested fields below their parent.
 import { Badge, Text } from "@mantine/core";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { ApiDocument, Parameter, Schema } from "#http/openapi-document.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
@@ -44,8 +44,13 @@ export function SchemaFields({
         {alternatives.map((alternative, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice has no names, and stays as it is
           <li key={index}>
-            <Hint>{say("api.choice", { n: index + 1 })}</Hint>
-            <SchemaFields document={document} schema={alternative} within={enclosing} isAnswer={isAnswer} />
+            <Choice
+              title={resolveSchema(document, alternative).name ?? say("api.choice", { n: index + 1 })}
+              startsOpen={alternatives.length <= maxOpenChoices}
+            >
+              <Description document={document} schema={alternative} />
+              <SchemaFields document={document} schema={alternative} within={enclosing} isAnswer={isAnswer} />
+            </Choice>
           </li>
         ))}
       </ol>
@@ -66,6 +71,34 @@ export function SchemaFields({
       ))}
     </ul>
   );
+}
+
+/** A terminal's screen has thirty choices, with thousands of fields in all. */
+const maxOpenChoices = 12;
+
+/** One alternative of a union. Its fields are drawn only while it is open. */
+function Choice(props: {
+  readonly title: string;
+  readonly startsOpen: boolean;
+  readonly children: ReactNode;
+}) {
+  const [isOpen, setOpen] = useState(props.startsOpen);
+  return (
+    <details className={classes.raw} open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{props.title}</summary>
+      {isOpen && props.children}
+    </details>
+  );
+}
+
+/** The descriptions of a value: its own, that of the schema which it refers to, and that of a list's items. */
+export function Description({ document, schema }: Props) {
+  const named = resolveSchema(document, schema).schema;
+  const item = named.items && resolveSchema(document, named.items).schema;
+  const text = [...new Set([schema, named, item].map((each) => each?.description))].join(" ").trim();
+  // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text stay as they are
+  const parts = text.split("`").map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part));
+  return text === "" ? null : <Hint>{parts}</Hint>;
 }
 
 /** Lists a call's path, query and header parameters. */
@@ -100,7 +133,6 @@ function Field({
   ...props
 }: Props & { readonly name: string; readonly place?: string; readonly required: boolean }) {
   const words = useWords();
-  const note = props.schema.description ?? resolveSchema(props.document, props.schema).schema.description;
   return (
     <li>
       <div className={classes.field}>
@@ -116,7 +148,7 @@ function Field({
           </Badge>
         )}
       </div>
-      {note !== undefined && <Hint>{note}</Hint>}
+      <Description {...props} />
       <SchemaFields {...props} />
     </li>
   );

@@ -10,31 +10,49 @@ export type CloudPreset = (typeof cloudPresets)[number];
 const choice = z.array(z.string().trim().min(1).max(300)).max(200);
 
 const common = {
-  /** Takes only the people in these groups and units. Empty: everybody. */
-  only: choice.default([]),
-  /** Leaves out the people in these groups and units. */
-  except: choice.default([]),
-  /** As for an LDAP directory. The id is always the cloud's own, by which a sign-in is recognised. */
-  attributes: z.partialRecord(z.enum(mappedFields).exclude(["id"]), attributeList).default({}),
-  /** Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups. */
-  groupNames: z.string().trim().max(1000).exactOptional(),
+  only: choice.default([]).describe("Takes only the people in these groups and units. Empty: everybody."),
+  except: choice.default([]).describe("Leaves out the people in these groups and units."),
+  attributes: z
+    .partialRecord(z.enum(mappedFields).exclude(["id"]), attributeList)
+    .default({})
+    .describe(
+      "As for an LDAP directory. The id is always the cloud's own, by which a sign-in is recognised.",
+    ),
+  groupNames: z
+    .string()
+    .trim()
+    .max(1000)
+    .exactOptional()
+    .describe(
+      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
+    ),
   schedule: scheduleSchema.default({}),
 };
 
 export const cloudOptions = z.discriminatedUnion("preset", [
   z.strictObject({
     preset: z.literal("entra"),
-    /** The directory (tenant) ID, or one of the tenant's domains. */
-    tenant: z.string().trim().min(1).max(253),
+    tenant: z
+      .string()
+      .trim()
+      .min(1)
+      .max(253)
+      .describe("The directory (tenant) ID, or one of the tenant's domains."),
     clientId: z.string().trim().min(1).max(100),
-    /** The day on which the secret expires, as Microsoft's portal shows it. */
-    secretEndsOn: z.iso.date().exactOptional(),
+    secretEndsOn: z.iso
+      .date()
+      .exactOptional()
+      .describe("The day on which the secret expires, as Microsoft's portal shows it."),
     ...common,
   }),
   z.strictObject({
     preset: z.literal("google"),
-    /** The address of the administrator for whom the service account acts. */
-    administrator: z.string().trim().min(1).max(254),
+    administrator: z
+      .string()
+      .trim()
+      .min(1)
+      .max(254)
+      .describe("The address of the administrator for whom the service account acts."),
     ...common,
   }),
 ]);
