@@ -7,6 +7,7 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { readEnvironment } from "#config/environment.ts";
 import type { Listen } from "#config/index.ts";
+import about from "#package.json" with { type: "json" };
 import type { Box, BoxOptions } from "./box.ts";
 import type { Settings } from "./cli/context.ts";
 import { defined } from "./domain/defined.ts";
@@ -148,7 +149,6 @@ async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | st
 }
 
 async function runCommandLine(args: readonly string[]): Promise<number> {
-  const { default: about } = await import("#package.json", { with: { type: "json" } });
   // The version needs neither the commands nor their texts, which take most of a command's time to load.
   if (args.length === 1 && args[0] === "--version") {
     process.stdout.write(`${about.version}\n`);
