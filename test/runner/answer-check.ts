@@ -43,10 +43,13 @@ export function checkOwnAnswers(): void {
 /** Checks the answers of a box that was started with `answerPipeOption` and a pipe as descriptor 3. */
 export function checkAnswersOf(box: ChildProcess): void {
   let pending = "";
-  (box.stdio[3] as Socket).unref().setEncoding("utf8").on("data", (text: string) => {
-    const lines = text.split("\n");
-    lines[0] = pending + lines[0];
-    pending = lines.pop() ?? "";
-    for (const line of lines) void checkAnswer(JSON.parse(line));
-  });
+  (box.stdio[3] as Socket)
+    .unref()
+    .setEncoding("utf8")
+    .on("data", (text: string) => {
+      const lines = text.split("\n");
+      lines[0] = pending + lines[0];
+      pending = lines.pop() ?? "";
+      for (const line of lines) void checkAnswer(JSON.parse(line));
+    });
 }

@@ -66,7 +66,8 @@ function compare(schema: Schema, value: unknown, within: string): Mismatch | und
 
 /** Says whether a union's choice is the one that the value names by its first keyword, such as a row's `kind`. */
 function isMeant(choice: Schema, value: Record<string, unknown> | null): boolean {
-  const { properties = {}, required = [] } = components.schemas[choice.$ref?.split("/").at(-1) ?? ""] ?? choice;
+  const { properties = {}, required = [] } =
+    components.schemas[choice.$ref?.split("/").at(-1) ?? ""] ?? choice;
   const name = required.find((one) => properties[one]?.const ?? properties[one]?.enum);
   if (name === undefined) return false;
   const allowed: readonly unknown[] = properties[name]?.enum ?? [properties[name]?.const];

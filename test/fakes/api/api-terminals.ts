@@ -24,8 +24,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
     unused: async () => [],
     surveyCoinLine: async () => undefined,
     screen: (terminal) => (known(terminal) ? screen() : undefined),
-    view: (terminal) =>
-      known(terminal) ? { state: "idle", terminal, printers: ["hall"] } : undefined,
+    view: (terminal) => (known(terminal) ? { state: "idle", terminal, printers: ["hall"] } : undefined),
     cards: () => typed.filter((one) => one.startsWith("card ")).length,
     press: async (terminal, keys) => (known(terminal) ? type(keys) : gone(terminal)),
     signIn: async (terminal, login) => (known(terminal) ? type(`login ${login}`) : gone(terminal)),

@@ -39,9 +39,7 @@ const supply = z
     waste: z.literal(true).exactOptional().describe("A container that fills up, such as a waste toner box."),
     colors: z.array(z.string()),
   } satisfies ShapeOf<Supply>)
-  .describe(
-    'A supply as the printer reports it: toner, ink, a drum or a waste box.',
-  );
+  .describe("A supply as the printer reports it: toner, ink, a drum or a waste box.");
 export type SupplyView = z.output<typeof supply>;
 
 const paperLevel = z
@@ -264,7 +262,11 @@ export const printerRoutes = defineRoutes("printers", {
         .describe("The `kept` of a removed printer, which restores its calibration and credentials."),
       version: version.exactOptional(),
     } satisfies ShapeWith<ApiSetting>),
-    answer: z.object({ printer: printerView, reached: z.boolean().describe("Whether the printer answered."), sentence: z.string().exactOptional() }),
+    answer: z.object({
+      printer: printerView,
+      reached: z.boolean().describe("Whether the printer answered."),
+      sentence: z.string().exactOptional(),
+    }),
   },
   "GET /api/v1/printer-states": {
     summary: {

@@ -18,12 +18,7 @@ const reading = meterReading
   .extend({
     row: z.int().describe("The sequence number of its row in the ledger."),
     hash: z.string().describe("The row's hash in the ledger's chain, in hexadecimal."),
-    pages: z
-      .int()
-      .exactOptional()
-      .describe(
-        "The pages since the device's previous reading in the list.",
-      ),
+    pages: z.int().exactOptional().describe("The pages since the device's previous reading in the list."),
     break: z.enum(meterBreakCauses).exactOptional().describe("Why `pages` is unknown."),
   })
   .meta({ id: "MeterReading" });
