@@ -248,12 +248,6 @@ export const widerErasureFrom = 3;
 export const innerTextErasureFrom = 4;
 
 /**
- * Print rules can test a job's source, its label and the quota left, and can ask for approval or a watermark.
- * Older boxes would apply such a rule to every job.
- */
-export const widerRulesFrom = 3;
-
-/**
  * Users have the keys by which a list without logins finds them again, and a synchronised list has settings
  * for how it is read.
  */
@@ -339,13 +333,6 @@ export const sizeChangesFrom = 4;
 
 /** Slides and pictures are fitted without a question. An older box would refuse a release that was not asked. */
 export const fittedSlidesFrom = 5;
-
-/** The cost report can be mailed. An older box could not build it. */
-export const costMailsFrom = 3;
-/** Meter readings can be mailed, also those of one printer. */
-export const meterMailsFrom = 3;
-/** The report of takings can be mailed. */
-export const takingsMailsFrom = 4;
 
 /**
  * A box's record says that it was declared dead and when it returned, and a token readmits a box that was

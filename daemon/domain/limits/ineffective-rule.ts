@@ -3,7 +3,15 @@
 import type { Copier } from "../printers/copier.ts";
 import { mayPrintColor } from "../printers/printer-capabilities.ts";
 import { displayName, type Printer, type Queue } from "../printers/printing.ts";
-import { accepts, quotaConditions, type Rule, type RuleAction, type RuleCondition } from "./print-rule.ts";
+import {
+  accepts,
+  actions,
+  quotaConditions,
+  type Rule,
+  type RuleAction,
+  type RuleCondition,
+  testsQuota,
+} from "./print-rule.ts";
 import type { QuotaUnit } from "./quota.ts";
 
 export const ineffectiveReasons = [
@@ -98,18 +106,10 @@ const covers = (wide: RuleCondition, narrow: RuleCondition): boolean =>
   (Object.keys(wide) as (keyof RuleCondition)[]).every((key) => {
     const [outer, inner] = [wide[key], key === "color" && testsColor(narrow) ? true : narrow[key]];
     if (Array.isArray(outer)) return Array.isArray(inner) && inner.every((name) => accepts(outer, name));
-    if (typeof outer === "number" && typeof inner === "number")
+    if (typeof outer === "number" && typeof inner === "number" && /(Over|Under)$/.test(key))
       return key.endsWith("Over") ? inner >= outer : inner <= outer;
     return inner !== undefined && JSON.stringify(outer) === JSON.stringify(inner);
   });
-
-/** The conditions whose answer an action changes for the rules after it. */
-const changedBy: Readonly<Partial<Record<RuleAction["do"], readonly (keyof RuleCondition)[]>>> = {
-  black: ["color", "colorPagesOver", "costOver"],
-  "two-sided": ["twoSided", "pagesOver", "costOver"],
-  confidential: ["label"],
-  activity: quotaConditions.map(([key]) => key),
-};
 
 /** Finds the nearest of `others` that fits whenever `rule` does, whatever the rules between them do. */
 function findCovering(rule: Rule, others: readonly Rule[], kind: RuleAction["do"]): Rule | undefined {
@@ -119,7 +119,7 @@ function findCovering(rule: Rule, others: readonly Rule[], kind: RuleAction["do"
     const { when, action } = other;
     if (action.do === kind && covers(when, rule.when) && !changed.values().some((key) => key in when))
       return other;
-    for (const key of changedBy[action.do] ?? []) changed.add(key);
+    for (const key of actions[action.do].changes) changed.add(key);
   }
   return undefined;
 }
@@ -141,8 +141,7 @@ function checkLaterRules(rule: Rule, rules: readonly Rule[]): Ineffective | unde
   if (kind !== "ask" && kind !== "activity") return undefined;
   const later = rules.slice(rules.indexOf(rule) + 1);
   // An activity has its own quota, which later rules may test.
-  if (kind === "activity" && later.some(({ when }) => changedBy.activity?.some((key) => key in when)))
-    return undefined;
+  if (kind === "activity" && later.some(({ when }) => testsQuota(when))) return undefined;
   const other = findCovering(rule, later, kind);
   const isInterrupted =
     other && later.slice(0, later.indexOf(other)).some(({ action }) => action.do === "refuse");
@@ -197,4 +196,6 @@ const chargesAlike = (a: Printer, b: Printer): boolean =>
   a.capabilities?.duplex === b.capabilities?.duplex;
 
 const changesPriceByPrinter = ({ off, when, action }: Rule): boolean =>
-  !off && when.printers !== undefined && ["price", "black", "two-sided", "activity"].includes(action.do);
+  !off &&
+  when.printers !== undefined &&
+  (actions[action.do].caveat === "price" || actions[action.do].changes.includes("costOver"));

@@ -10,37 +10,74 @@ import type { Money } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
 import { type Hours, isWithinHours, type LocalTime } from "./opening-hours.ts";
 import { type Approver, isSameApprover } from "./print-approval.ts";
+import type { Caveat } from "./print-terms.ts";
 import type { QuotaUnit } from "./quota.ts";
 
-/** A rule's condition. All fields that are present must match. */
-export interface RuleCondition {
-  /** The user must be in at least one of these groups. */
-  readonly groups?: readonly string[];
-  readonly departments?: readonly string[];
-  readonly logins?: readonly string[];
-  readonly queues?: readonly QueueName[];
-  readonly printers?: readonly PrinterName[];
-  /** More printed sides than this. */
-  readonly pagesOver?: number;
-  readonly colorPagesOver?: number;
-  readonly costOver?: Money;
-  readonly color?: boolean;
-  readonly twoSided?: boolean;
-  readonly size?: SizeClass;
-  /** The document's format, as a media type. */
-  readonly format?: string;
-  /** Title pattern in which `*` matches anything. Case and accents are ignored. */
-  readonly title?: string;
-  readonly hours?: Hours;
-  /** The ways by which the job may have arrived. */
-  readonly sources?: readonly JobSource[];
-  /** How sensitive the document is marked to be. */
-  readonly label?: "confidential" | "none";
-  /** Before this job, a quota of the user has fewer pages left than this. Never true without such a quota. */
-  readonly pagesLeftUnder?: number;
-  readonly colorPagesLeftUnder?: number;
-  readonly amountLeftUnder?: Money;
+/**
+ * Where rules run without a real print: at `copiers`, at `code-copiers` (which manage user codes themselves and
+ * report only totals), and on the `samples` that show what a person may print.
+ */
+type RuleUse = "copiers" | "code-copiers" | "samples";
+
+interface Print {
+  readonly job: RuledJob;
+  readonly time: LocalTime;
+  readonly quote: () => Quote;
+  readonly left: (unit: QuotaUnit) => number;
 }
+
+/**
+ * Declares a condition. `level` is its feature level: an older box would ignore it, and apply the rule to every job.
+ * `unknownTo` says where it cannot be answered.
+ */
+const condition = <Value>(
+  level: number,
+  unknownTo: readonly RuleUse[],
+  matches: (value: Value, print: Print) => boolean,
+) => ({ level, unknownTo, matches });
+
+type Names<Name = string> = readonly Name[];
+
+/** Before this job, a quota of the user has less left than the bound. Never true without such a quota. */
+const leftUnder = <Bound extends number>(unit: QuotaUnit) =>
+  condition(3, ["code-copiers"], (bound: Bound, { left }) => left(unit) < bound);
+
+/** Conditions are tested in this order, so the costly ones come last. */
+const conditions = {
+  groups: condition(2, [], (names: Names, { job }) => sharesName(names, job.groups)),
+  departments: condition(2, [], (names: Names, { job }) => accepts(names, job.department)),
+  logins: condition(2, [], (names: Names, { job }) => accepts(names, job.login)),
+  queues: condition(2, ["copiers"], (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
+  printers: condition(2, [], (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
+  format: condition(2, ["copiers", "samples"], (type: string, { job }) => accepts([type], job.format)),
+  sources: condition(3, ["copiers", "samples"], (ways: Names<JobSource>, { job }) =>
+    accepts(ways, job.source),
+  ),
+  label: condition(3, ["copiers", "samples"], (label: Label, { job }) => label === labelOf(job)),
+  hours: condition(2, ["code-copiers", "samples"], (hours: Hours, { time }) => isWithinHours(hours, time)),
+  twoSided: condition(2, ["copiers"], (is: boolean, { job }) => is === (job.ticket.sides !== "one-sided")),
+  title: condition(2, ["copiers", "samples"], (like: string, { job }) => matchesWildcard(like, job.title)),
+  pagesOver: condition(2, ["code-copiers"], (n: number, { quote }) => quote().impressions > n),
+  colorPagesOver: condition(2, ["code-copiers"], (n: number, { quote }) => quote().impressionsColor > n),
+  costOver: condition(2, ["code-copiers"], (cost: Money, { quote }) => quote().total > cost),
+  color: condition(2, [], (is: boolean, { quote }) => is === quote().impressionsColor > 0),
+  size: condition(2, [], (size: SizeClass, { quote }) =>
+    quote().lines.some((line) => line.size === size && line.impressions > 0),
+  ),
+  pagesLeftUnder: leftUnder("pages"),
+  colorPagesLeftUnder: leftUnder("color"),
+  amountLeftUnder: leftUnder<Money>("amount"),
+};
+
+type Conditions = typeof conditions;
+type ConditionName = keyof Conditions;
+const conditionNames = Object.keys(conditions) as ConditionName[];
+
+/** A rule's condition. All fields that are present must match. */
+export type RuleCondition = { readonly [Name in ConditionName]?: Parameters<Conditions[Name]["matches"]>[0] };
+
+export const isKnownTo = (use: RuleUse, when: RuleCondition): boolean =>
+  conditionNames.every((name) => when[name] === undefined || !conditions[name].unknownTo.includes(use));
 
 /** The conditions on what is left of a quota, each with the quota's unit. */
 export const quotaConditions = [
@@ -49,9 +86,14 @@ export const quotaConditions = [
   ["amountLeftUnder", "amount"],
 ] as const;
 
+const quotaNames = quotaConditions.map(([name]) => name);
+
 /** Whether a condition tests what is left of a quota. */
 export const testsQuota = (when: RuleCondition): boolean =>
-  quotaConditions.some(([condition]) => when[condition] !== undefined);
+  quotaNames.some((name) => when[name] !== undefined);
+
+/** What past prints do not record, with the conditions that a dry run therefore takes to match. */
+export const unrecorded = { label: ["label"], quota: quotaNames } as const;
 
 export type RuleAction =
   | { readonly do: "black" }
@@ -76,6 +118,31 @@ export type RuleAction =
   /** Sends a mail to this address when the job is printed. */
   | { readonly do: "mail"; readonly to: string };
 
+interface ActionKind {
+  /** The feature level that it needs. */
+  readonly level: number;
+  readonly atCopiers: boolean;
+  /** The caveat that pages add if such a rule may apply to a person. */
+  readonly caveat: Caveat | false;
+  /** The conditions whose answer it changes for the rules after it. */
+  readonly changes: readonly ConditionName[];
+}
+
+export const actions: Readonly<Record<RuleAction["do"], ActionKind>> = {
+  black: { level: 2, atCopiers: true, caveat: "limit", changes: ["color", "colorPagesOver", "costOver"] },
+  "two-sided": { level: 2, atCopiers: false, caveat: false, changes: ["twoSided", "pagesOver", "costOver"] },
+  refuse: { level: 2, atCopiers: true, caveat: "limit", changes: [] },
+  ask: { level: 2, atCopiers: false, caveat: false, changes: [] },
+  approve: { level: 3, atCopiers: true, caveat: false, changes: [] },
+  suggest: { level: 2, atCopiers: false, caveat: false, changes: [] },
+  redirect: { level: 2, atCopiers: false, caveat: "limit", changes: [] },
+  confidential: { level: 2, atCopiers: false, caveat: "limit", changes: ["label"] },
+  activity: { level: 2, atCopiers: true, caveat: "price", changes: quotaNames },
+  price: { level: 2, atCopiers: true, caveat: "price", changes: [] },
+  watermark: { level: 3, atCopiers: false, caveat: false, changes: [] },
+  mail: { level: 2, atCopiers: false, caveat: false, changes: [] },
+};
+
 export interface Rule {
   readonly id: string;
   readonly title?: string;
@@ -84,6 +151,12 @@ export interface Rule {
   /** Set if the rule is disabled. */
   readonly off?: true;
 }
+
+export const levelOfRule = ({ when, action }: Rule): number =>
+  Math.max(
+    actions[action.do].level,
+    ...conditionNames.map((name) => (when[name] === undefined ? 0 : conditions[name].level)),
+  );
 
 /** Every release runs all rules, so their number is limited. */
 export const maxRules = 2_000;
@@ -154,22 +227,23 @@ export function runRules(
   rules: readonly Rule[],
   job: RuledJob,
   time: LocalTime,
-  { priced: price, can }: RulePrinter,
+  { priced, can }: RulePrinter,
 ): RuleOutcome {
   let outcome: RuleOutcome = { ticket: job.ticket, applied: [] };
   // Cache the last quote, since most rules leave the ticket unchanged.
   let last: { readonly ticket: Ticket; readonly quote: Quote } | undefined;
-  const priced = (ticket: Ticket): Quote => {
-    if (last?.ticket !== ticket) last = { ticket, quote: price(ticket) };
+  const quote = (): Quote => {
+    const { ticket } = outcome;
+    if (last?.ticket !== ticket) last = { ticket, quote: priced(ticket) };
     return last.quote;
   };
-  let current = job;
+  const left = (unit: QuotaUnit): number => job.quotaLeft?.(unit, outcome.activity) ?? Infinity;
+  let print: Print = { job, time, quote, left };
   for (const rule of rules) {
     // A tracked queue prints in spite of a refusal, so the watermarks of later rules still apply.
     if (outcome.refused && rule.action.do !== "watermark") continue;
-    if (current.ticket !== outcome.ticket) current = { ...job, ticket: outcome.ticket };
-    if (rule.off || !matchesCondition(rule.when, current, time, priced)) continue;
-    if (!matchesQuotas(rule.when, job, outcome.activity)) continue;
+    if (print.job.ticket !== outcome.ticket) print = { ...print, job: { ...job, ticket: outcome.ticket } };
+    if (rule.off || !matchesCondition(rule.when, print)) continue;
     const after = applyAction(outcome, rule.action, job.printer);
     if (after === outcome || (after.ticket !== outcome.ticket && !can(after.ticket))) continue;
     outcome = { ...after, applied: [...outcome.applied, rule] };
@@ -213,41 +287,10 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
   }
 }
 
-export const matchesUnits = (
-  when: RuleCondition,
-  groups: readonly string[],
-  department: string | undefined,
-): boolean => (!when.groups || sharesName(when.groups, groups)) && accepts(when.departments, department);
-
-function matchesCondition(
-  when: RuleCondition,
-  job: RuledJob,
-  time: LocalTime,
-  priced: (ticket: Ticket) => Quote,
-): boolean {
-  if (!matchesUnits(when, job.groups, job.department) || !accepts(when.logins, job.login)) return false;
-  if (!accepts(when.queues, job.queue) || !accepts(when.printers, job.printer)) return false;
-  if (when.format !== undefined && !accepts([when.format], job.format)) return false;
-  if (!accepts(when.sources, job.source)) return false;
-  if (when.label !== undefined && when.label !== labelOf(job)) return false;
-  if (when.hours && !isWithinHours(when.hours, time)) return false;
-  if (when.twoSided !== undefined && when.twoSided === (job.ticket.sides === "one-sided")) return false;
-  if (when.title !== undefined && !matchesWildcard(when.title, job.title)) return false;
-  if (
-    [when.pagesOver, when.colorPagesOver, when.costOver, when.color, when.size].every(
-      (each) => each === undefined,
-    )
-  )
-    return true;
-  const { impressions, impressionsColor, total, lines } = priced(job.ticket);
-  return (
-    impressions > (when.pagesOver ?? -1) &&
-    impressionsColor > (when.colorPagesOver ?? -1) &&
-    total > (when.costOver ?? -1) &&
-    (when.color === undefined || when.color === impressionsColor > 0) &&
-    (when.size === undefined || lines.some(({ size, impressions: sides }) => size === when.size && sides > 0))
+const matchesCondition = (when: RuleCondition, print: Print): boolean =>
+  conditionNames.every(
+    (name) => when[name] === undefined || conditions[name].matches(when[name] as never, print),
   );
-}
 
 const foldedLists = new WeakMap<readonly string[], ReadonlySet<string>>();
 
@@ -263,17 +306,13 @@ export function accepts(list: readonly string[] | undefined, value: string | und
 }
 
 /** Whether two lists have a name in common. Each name of the shorter list is looked up in the longer one. */
-const sharesName = (a: readonly string[], b: readonly string[]): boolean =>
+export const sharesName = (a: readonly string[], b: readonly string[]): boolean =>
   a.length > b.length ? sharesName(b, a) : a.some((name) => accepts(b, name));
 
-const labelOf = ({ isConfidential, ticket }: RuledJob): RuleCondition["label"] =>
-  isConfidential || ticket.confidential ? "confidential" : "none";
+type Label = "confidential" | "none";
 
-const matchesQuotas = (when: RuleCondition, job: RuledJob, activity: string | undefined): boolean =>
-  quotaConditions.every(([condition, unit]) => {
-    const bound = when[condition];
-    return bound === undefined || (job.quotaLeft?.(unit, activity) ?? bound) < bound;
-  });
+const labelOf = ({ isConfidential, ticket }: RuledJob): Label =>
+  isConfidential || ticket.confidential ? "confidential" : "none";
 
 /** Matches a text against a pattern in which `*` matches anything, in one left-to-right pass. */
 export function matchesWildcard(pattern: string, text: string): boolean {

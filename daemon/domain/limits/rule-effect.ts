@@ -1,13 +1,11 @@
 // Encodes the print rules' effect on a job, its payer and its changes of size as a string. The UI sends this
 // string back, with the price, when the user releases the job. If the effect is different by then, the user is
 // asked to confirm again.
-import type { Quote, RuledChange, RuledQuote } from "../jobs/charges/price.ts";
+import { type Quote, type RuledQuote, ruledChanges } from "../jobs/charges/price.ts";
 import { encodeSizeChanges, parseSizeChanges, type SizeChange } from "../jobs/paper/size-change.ts";
 import type { Purse } from "./purse.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;
-
-const changes: readonly RuledChange[] = ["black", "two-sided", "confidential", "watermark"];
 
 /**
  * Maximum length of the string that encodes what the print rules do to a job: room for all changes plus the
@@ -30,7 +28,8 @@ export function encodeRuleEffect({ ruled, purse, resized }: ShownTerms): string 
     purse === undefined ? [] : [pursePrefix + purse.replaceAll(/[,;%]/g, (sign) => encodeURIComponent(sign))];
   const size = resized?.length ? [sizePrefix + encodeSizeChanges(resized)] : [];
   const named =
-    [...changes.filter((change) => ruled?.becomes.includes(change)), ...payer, ...size].join(",") || noEffect;
+    [...ruledChanges.filter((change) => ruled?.becomes.includes(change)), ...payer, ...size].join(",") ||
+    noEffect;
   return ruled?.activity === undefined ? named : `${named};${ruled.activity}`;
 }
 
@@ -40,7 +39,7 @@ export const toEffectField = (quote: ShownTerms): { effect?: string } =>
 
 export function parseEffect(effect: string): RuleEffect {
   const [named = "", ...rest] = effect.split(";");
-  const becomes = changes.filter((change) => named.split(",").includes(change));
+  const becomes = ruledChanges.filter((change) => named.split(",").includes(change));
   return { becomes, ...(rest.length > 0 ? { activity: rest.join(";") } : {}) };
 }
 

@@ -12,7 +12,7 @@ import {
   type RuleOutcome,
   type RulePrinter,
   runRules,
-  testsQuota,
+  unrecorded,
   withDuplex,
   withMonochrome,
 } from "./print-rule.ts";
@@ -66,8 +66,8 @@ export interface RuleTrial {
   readonly unknown: readonly UnrecordedFact[];
 }
 
-export const unrecordedFacts = ["source", "label", "quota"] as const;
-export type UnrecordedFact = (typeof unrecordedFacts)[number];
+type UnrecordedFact = "source" | keyof typeof unrecorded;
+export const unrecordedFacts = ["source", ...Object.keys(unrecorded)] as UnrecordedFact[];
 
 /** Maximum number of example jobs. */
 const maxExamples = 20;
@@ -77,7 +77,8 @@ export function tryRule(
   { rule: { off: _off, ...tried }, zone, prices, users }: TrialQuery,
   rows: Iterable<JobRow>,
 ): RuleTrial {
-  const rule = withoutUnrecorded(tried);
+  const rule = { ...tried, when: { ...tried.when } };
+  for (const name of Object.values(unrecorded).flat()) delete rule.when[name];
   const { sources, ...anySource } = rule.when;
   let lacksSource = false;
   const saved = { amount: 0, sheets: 0 };
@@ -121,24 +122,10 @@ export function tryRule(
       saved.sheets += saving?.sheets ?? 0;
     }
   }
-  const isUnknown = {
-    source: lacksSource,
-    label: tried.when.label !== undefined,
-    quota: testsQuota(tried.when),
-  };
-  return {
-    looked: examined,
-    touched,
-    saved,
-    jobs,
-    unknown: unrecordedFacts.filter((fact) => isUnknown[fact]),
-  };
-}
-
-/** Removes the conditions that no ledger row can answer. */
-function withoutUnrecorded(rule: Rule): Rule {
-  const { label: _1, pagesLeftUnder: _2, colorPagesLeftUnder: _3, amountLeftUnder: _4, ...when } = rule.when;
-  return { ...rule, when };
+  const unknown = unrecordedFacts.filter((fact) =>
+    fact === "source" ? lacksSource : unrecorded[fact].some((name) => name in tried.when),
+  );
+  return { looked: examined, touched, saved, jobs, unknown };
 }
 
 /** Rebuilds a job from its ledger row, with each printed side as a page. */

@@ -1,7 +1,7 @@
 // Reports that are mailed whenever a day, a week or a month has ended.
 import { dateAt, firstDayOfNextSpan, firstDayOfPreviousSpan, firstDayOfSpan } from "../calendar.ts";
 import type { Role, RoleScope } from "../people/user.ts";
-import type { mailedReports, ReportFormat } from "./report.ts";
+import type { MailedReport, ReportFormat } from "./report.ts";
 
 export const mailSpans = ["day", "week", "month"] as const;
 export type MailSpan = (typeof mailSpans)[number];
@@ -21,7 +21,7 @@ export const mailedRoles = [
 
 export interface ReportMail {
   readonly id: string;
-  readonly report: (typeof mailedReports)[number];
+  readonly report: MailedReport;
   /** For meter readings: the only device to report, since each lessor has its own. */
   readonly printer?: string;
   readonly span: MailSpan;

@@ -13,7 +13,7 @@ import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { toPayerView } from "./payer-setup.ts";
 import { withVisiblePrinters } from "./rights-row.ts";
 import type { ExceptionsQuery, ExceptionsView, OverviewQuery, OverviewView } from "./routes/overview.ts";
-import { toQuotaView, toRightsRow, toRulesView } from "./views.ts";
+import { listLoginsInRule, toQuotaView, toRightsRow, toRulesView } from "./views.ts";
 
 const maxDisagreements = 10;
 const maxNamedMembers = 200;
@@ -117,14 +117,9 @@ export async function showOverview(
 }
 
 /** Whether a rule names a person whom a limited operator may not see. */
-function namesStranger(
-  { scope, accounting }: Core,
-  { when, action }: OverviewView["rules"][number],
-): boolean {
-  const approver = action.do === "approve" && action.approver.kind === "person" ? [action.approver.name] : [];
-  const logins = [...(when.logins ?? []), ...approver];
-  return scope !== undefined && logins.some((login) => !accounting.query({ name: "user-by-login", login }));
-}
+const namesStranger = ({ scope, accounting }: Core, rule: OverviewView["rules"][number]): boolean =>
+  scope !== undefined &&
+  listLoginsInRule(rule).some((login) => !accounting.query({ name: "user-by-login", login }));
 
 const listBudgetChoices = (core: Core): Promise<OverviewView["budgets"]> =>
   finishInTurns(

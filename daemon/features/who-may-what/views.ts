@@ -133,16 +133,17 @@ export function toOwnRulesView(core: Core, book: RuleBook | undefined): RulesVie
   return toRulesView(core, { ...(isAuthorKnown ? book : unsigned), rules });
 }
 
+export const listLoginsInRule = ({ when, action }: RulesView["rules"][number]): string[] => [
+  ...(when.logins ?? []),
+  ...(action.do === "approve" && action.approver.kind === "person" ? [action.approver.name] : []),
+];
+
 /** Names the people whom rules apply to, or ask for an approval. */
 export function namePeopleInRules(
   core: Core,
   { rules }: RulesView,
 ): Promise<{ login: string; name: string }[]> {
-  const logins = rules.flatMap(({ when, action }) => [
-    ...(when.logins ?? []),
-    ...(action.do === "approve" && action.approver.kind === "person" ? [action.approver.name] : []),
-  ]);
-  return mapInTurns([...new Set(logins)], (login) => ({
+  return mapInTurns([...new Set(rules.flatMap(listLoginsInRule))], (login) => ({
     login,
     name: findNameByLogin(core, login, core.clock.now()) ?? login,
   }));

@@ -1,5 +1,6 @@
 // The schema of a kiosk's screens, for the OpenAPI description.
 import { z } from "zod";
+import { ruledChanges } from "#domain/jobs/charges/price.ts";
 import { layouts } from "#domain/jobs/document.ts";
 import { finishings } from "#domain/jobs/options/finishings.ts";
 import { omittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
@@ -27,7 +28,7 @@ const payer = z
   })
   .exactOptional();
 
-const ruledChanges = z.array(z.enum(["black", "two-sided", "confidential", "watermark"]));
+const changes = z.array(z.enum(ruledChanges));
 
 const rest = z
   .object({
@@ -80,9 +81,7 @@ const listedJob = z
       .object({ box: z.string(), seenAt: time.exactOptional() })
       .exactOptional()
       .describe("The box that holds the document is unreachable."),
-    ruled: ruledChanges
-      .exactOptional()
-      .describe("Changes that the print rules make to the job at this printer."),
+    ruled: changes.exactOptional().describe("Changes that the print rules make to the job at this printer."),
     ruledActivity: optionalString.describe(
       "The activity (a project or cost centre) to which a print rule charges the job.",
     ),
@@ -450,7 +449,7 @@ const plainScreens = [
     total: moneyOut,
     effect: z
       .object({
-        becomes: ruledChanges,
+        becomes: changes,
         activity: z.string().exactOptional(),
       })
       .exactOptional(),

@@ -1,6 +1,6 @@
 // Finds what sample jobs cannot show about somebody's printing: opening hours, and the rules that depend on the
 // document or the time. Pages add these caveats to what they say.
-import { matchesUnits, type Rule, type RuleAction, type RuleCondition } from "#domain/limits/print-rule.ts";
+import { accepts, actions, type Rule, type RuleCondition, sharesName } from "#domain/limits/print-rule.ts";
 import { type Caveat, caveats } from "#domain/limits/print-terms.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
@@ -14,16 +14,6 @@ interface People {
   readonly department?: string | undefined;
   readonly members: readonly { readonly login: string }[];
 }
-
-/** The other actions contradict nothing that a page says. */
-const caveatsOfActions: Partial<Record<RuleAction["do"], Caveat>> = {
-  refuse: "limit",
-  black: "limit",
-  redirect: "limit",
-  confidential: "limit",
-  price: "price",
-  activity: "price",
-};
 
 /** The narrowest comes first. */
 const namingConditions = ["logins", "departments", "groups"] as const;
@@ -49,7 +39,7 @@ function listKeys(when: RuleCondition): readonly string[] {
 export function createCaveatFinder(state: StateReader): (people: People) => Caveat[] {
   const calendar = calendarOf(state);
   const rules = (readRuleBook(state)?.rules ?? []).filter(
-    (rule) => caveatsOfActions[rule.action.do] && isUnsampled(rule),
+    (rule) => actions[rule.action.do].caveat && isUnsampled(rule),
   );
   const byName = Map.groupBy(
     rules.flatMap((rule) => listKeys(rule.when).map((key) => ({ key, rule }))),
@@ -64,14 +54,11 @@ export function createCaveatFinder(state: StateReader): (people: People) => Cave
       ...(department === undefined ? [] : [toKey("departments", department)]),
       ...(namesLogins ? members.map(({ login }) => toKey("logins", login)) : []),
     ];
+    const applies = ({ when }: Rule): boolean =>
+      (!when.groups || sharesName(when.groups, groups)) && accepts(when.departments, department);
     const isRuled = (caveat: Caveat): boolean =>
       named.some((key) =>
-        byName
-          .get(key)
-          ?.some(
-            ({ rule }) =>
-              caveatsOfActions[rule.action.do] === caveat && matchesUnits(rule.when, groups, department),
-          ),
+        byName.get(key)?.some(({ rule }) => actions[rule.action.do].caveat === caveat && applies(rule)),
       );
     return caveats.filter((caveat) =>
       caveat === "hours" ? hasPrinterHours || !mayPrintWhileClosed(calendar, groups) : isRuled(caveat),

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { PriceName, PrinterName, QueueName } from "#domain/ids.ts";
 import { judgeByRows, selectRightRows } from "#domain/limits/access-right.ts";
 import type { Budget } from "#domain/limits/budget.ts";
-import type { Rule } from "#domain/limits/print-rule.ts";
+import { isKnownTo, type Rule } from "#domain/limits/print-rule.ts";
 import { budgetAccount } from "#domain/limits/purse.ts";
 import { type Account, openAccount } from "#domain/money/account.ts";
 import { money, zero } from "#domain/money/money.ts";
@@ -67,7 +67,7 @@ const readUsualQueues = deriveFrom("/q/queue/", (queues) => {
 /** A rule that refuses one-sided pages, or one size, keeps nobody from printing. */
 const appliesToSamples = ({ off, when, action }: Rule): boolean =>
   !off &&
-  (when.hours ?? when.sources ?? when.format ?? when.title ?? when.label) === undefined &&
+  isKnownTo("samples", when) &&
   (action.do !== "refuse" || (when.twoSided ?? when.size) === undefined);
 
 const hasColor = ({ capabilities }: Printer): boolean => !capabilities || mayPrintColor(capabilities);

@@ -1,5 +1,6 @@
 // Words the conditions of a print rule, for the console and for somebody whose print the rule refuses. Each is a
 // clause about a document, whose variable words stand in square brackets: "has [more than 10 pages]".
+import type { PrinterName, QueueName } from "#domain/ids.ts";
 import type { RuleCondition } from "#domain/limits/print-rule.ts";
 import type { Key } from "../en.ts";
 import { toUpperStart } from "../format.ts";
@@ -29,13 +30,15 @@ export const formatNames: Readonly<Record<string, string>> = {
   "text/plain": "TXT",
 };
 
+type Plain<Value> = Value extends number
+  ? number
+  : Value extends readonly (PrinterName | QueueName)[]
+    ? readonly string[]
+    : Value;
+
 /** Conditions as the API has them, with plain names and amounts. */
 export type PlainConditions = {
-  readonly [Name in keyof RuleCondition]?: Name extends "queues" | "printers"
-    ? readonly string[]
-    : Name extends "costOver" | "amountLeftUnder"
-      ? number
-      : Required<RuleCondition>[Name];
+  readonly [Name in keyof RuleCondition]: Plain<Required<RuleCondition>[Name]>;
 };
 export type ConditionName = keyof PlainConditions;
 type Conditions = Required<PlainConditions>;

@@ -16,11 +16,13 @@ export const reportsByQuestion = {
   devices: ["operations", "alerts", "meters"],
 } as const satisfies Readonly<Record<string, readonly ReportName[]>>;
 export type Question = keyof typeof reportsByQuestion;
+type ListedReport = (typeof reportsByQuestion)[Question][number];
 
 export const allReports: readonly ReportName[] = Object.values(reportsByQuestion).flat();
 
+/** A report that is missing from `reportsByQuestion` does not compile here. */
 export const answers = (name: ReportName, question: Question): boolean =>
-  reportsByQuestion[question].some((each) => each === name);
+  reportsByQuestion[question].some((each) => each === (name satisfies ListedReport));
 
 /** Technicians read the reports on devices. A place that shows no money has no report on it. */
 export function mayReadReport(

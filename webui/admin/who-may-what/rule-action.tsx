@@ -21,26 +21,17 @@ import { useRuleWords } from "./use-rule-words.ts";
 type Action = Rule["action"];
 type ActionOf<Kind extends Action["do"]> = Extract<Action, { do: Kind }>;
 
-/** Each action as it is when it is chosen. */
-const topics: Readonly<Record<"change" | "stop" | "other", readonly Action[]>> = {
-  change: [
-    { do: "black" },
-    { do: "two-sided" },
-    { do: "redirect", printer: "" },
-    { do: "watermark" },
-    { do: "confidential" },
-  ],
-  stop: [
-    { do: "suggest", printer: "" },
-    { do: "ask" },
-    { do: "approve", approver: { kind: "class-head" } },
-    { do: "refuse" },
-  ],
-  other: [
-    { do: "price", permille: 500 },
-    { do: "activity", activity: "" },
-    { do: "mail", to: "" },
-  ],
+/** The columns of the palette, with the terms that each action has when it is chosen. */
+const topics = {
+  change: { black: {}, "two-sided": {}, redirect: { printer: "" }, watermark: {}, confidential: {} },
+  stop: { suggest: { printer: "" }, ask: {}, approve: { approver: { kind: "class-head" } }, refuse: {} },
+  other: { price: { permille: 500 }, activity: { activity: "" }, mail: { to: "" } },
+} as const;
+
+const firstTerms: { [Kind in Action["do"]]: Omit<ActionOf<Kind>, "do"> } = {
+  ...topics.change,
+  ...topics.stop,
+  ...topics.other,
 };
 
 export function lacksTerms(action: Action): boolean {
@@ -56,10 +47,8 @@ export function RuleAction({ value: action, change }: Bound<Action>) {
   const { say } = words;
   const open = useContext(OpenChipContext).change;
   const choose = (kind: Action["do"]): void => {
-    const chosen = Object.values(topics)
-      .flat()
-      .find((each) => each.do === kind);
-    if (!chosen || kind === action.do) return;
+    if (kind === action.do) return;
+    const chosen = { do: kind, ...firstTerms[kind] } as Action;
     change(chosen);
     if (lacksTerms(chosen)) open("terms");
   };
@@ -79,7 +68,9 @@ export function RuleAction({ value: action, change }: Bound<Action>) {
         chip="action"
         columns={(["change", "stop", "other"] as const).map((topic) => ({
           title: say(`rule.topic.${topic}`),
-          values: topics[topic].map((each) => each.do).filter((kind) => words.charges || kind !== "price"),
+          values: (Object.keys(topics[topic]) as Action["do"][]).filter(
+            (kind) => words.charges || kind !== "price",
+          ),
         }))}
         labelOf={(kind) => say(`rule.do.${kind}`)}
         chosen={action.do}
@@ -136,6 +127,7 @@ function TermsFields({ value: action, change }: Bound<Action>) {
     case "ask":
       return <MessageFields value={action} change={change} />;
     default:
+      firstTerms[action.do] satisfies Record<string, never>;
       return null;
   }
 }

@@ -18,57 +18,51 @@ import { type Rule, toTitlePattern } from "./rule-words.ts";
 import { useRuleWords } from "./use-rule-words.ts";
 
 type Conditions = Rule["when"];
-type Props = Bound<Conditions> & { readonly name: ConditionName };
+type Props<Name = ConditionName> = Bound<Conditions> & { readonly name: Name };
 
-/** What a condition says when it is added. */
+/** The columns of the palette, with what each condition says when it is added. */
+const topics = {
+  document: {
+    pagesOver: 10,
+    colorPagesOver: 10,
+    color: true,
+    twoSided: false,
+    costOver: 50_000,
+    size: "a3",
+    format: "application/pdf",
+    title: "",
+    label: "confidential",
+  },
+  person: { groups: [], departments: [] },
+  place: { printers: [], hours: { from: "08:00", to: "18:00" }, sources: [] },
+} satisfies Record<string, Conditions>;
+
 const firstValues: Required<Conditions> = {
-  pagesOver: 10,
-  colorPagesOver: 10,
-  color: true,
-  twoSided: false,
-  costOver: 50_000,
-  size: "a3",
-  format: "application/pdf",
-  title: "",
-  label: "confidential",
-  groups: [],
-  departments: [],
+  ...topics.document,
+  ...topics.person,
+  ...topics.place,
   logins: [],
+  queues: [],
   pagesLeftUnder: 20,
   colorPagesLeftUnder: 5,
   amountLeftUnder: 20_000,
-  printers: [],
-  queues: [],
-  hours: { from: "08:00", to: "18:00" },
-  sources: [],
 };
 
 const quotaNames: readonly ConditionName[] = ["pagesLeftUnder", "colorPagesLeftUnder", "amountLeftUnder"];
 
-const topics = {
-  document: [
-    "pagesOver",
-    "colorPagesOver",
-    "color",
-    "twoSided",
-    "costOver",
-    "size",
-    "format",
-    "title",
-    "label",
-  ],
-  person: ["groups", "departments", "quota"],
-  place: ["printers", "hours", "sources"],
-} as const;
+const listTopic = (topic: keyof typeof topics) =>
+  [...Object.keys(topics[topic]), ...(topic === "person" ? ["quota"] : [])] as (ConditionName | "quota")[];
 
 /** The conditions that have one of a few values. */
-const choices: Partial<Record<ConditionName, readonly (string | boolean)[]>> = {
+const choices = {
   color: [true, false],
   twoSided: [false, true],
   size: ["a3", "a4", "a5", "letter"],
   format: Object.keys(formatNames),
   label: ["confidential", "none"],
 };
+
+const isChoice = (name: ConditionName): name is keyof typeof choices => name in choices;
 
 /** A number that was erased is NaN, so that its line stays. */
 export const isBlank = (value: unknown): boolean =>
@@ -114,7 +108,7 @@ export function RuleConditions({ value: when, change }: Bound<Conditions>) {
           chip="add"
           columns={(["document", "person", "place"] as const).map((topic) => ({
             title: say(`rule.topic.${topic}`),
-            values: topics[topic].filter(isOffered),
+            values: listTopic(topic).filter(isOffered),
           }))}
           labelOf={(name) => say(`rule.field.${name}`)}
           choose={add}
@@ -133,7 +127,6 @@ function ConditionLine({ place, ...props }: Props & { readonly place: "first" | 
   const clauseOf = (each: unknown) => buildConditionClause(words, { [name]: each }, name);
   // Any value gives the words around a chip that has none yet.
   const sample = Array.isArray(value) ? ["mail"] : firstValues[name];
-  const values = choices[name];
   return (
     <li>
       <span>{say(`rule.lead.${place}`)}</span>
@@ -153,17 +146,17 @@ function ConditionLine({ place, ...props }: Props & { readonly place: "first" | 
       >
         <IconX size={16} aria-hidden />
       </ActionIcon>
-      {values ? (
+      {isChoice(name) ? (
         <Palette<unknown>
           chip={name}
-          columns={[{ values }]}
+          columns={[{ values: choices[name] }]}
           labelOf={(each) => clauseOf(each)[1] ?? ""}
           chosen={value}
           choose={(each) => change({ ...when, [name]: each })}
         />
       ) : (
         <Editor chip={name} label={say("rule.condition")}>
-          <ConditionField {...props} />
+          <ConditionField {...props} name={name} />
           {quotaNames.includes(name) && <QuotaUnitField {...props} />}
         </Editor>
       )}
@@ -171,7 +164,7 @@ function ConditionLine({ place, ...props }: Props & { readonly place: "first" | 
   );
 }
 
-function ConditionField({ name, value: when, change }: Props) {
+function ConditionField({ name, value: when, change }: Props<Exclude<ConditionName, keyof typeof choices>>) {
   const { say, printerName, optionsOf } = useWords();
   const printers = usePrinters();
   const label = say(`rule.field.${name}`);
@@ -214,6 +207,7 @@ function ConditionField({ name, value: when, change }: Props) {
         </Checkbox.Group>
       );
     default:
+      firstValues[name] satisfies number;
       return <CountInput label={label} min={quotaNames.includes(name) ? 1 : 0} value={number} change={put} />;
   }
 }

@@ -47,8 +47,11 @@ export function buildActionClause({ language, say, titleOf }: RuleWords, action:
       const kind = action.do === "watermark" && action.diagonal ? "diagonal" : action.do;
       return buildClause(language, `rule.then.${kind}${action.message ? ".message" : ""}`, action.message);
     }
-    default:
-      return buildClause(language, `rule.then.${action.do}`);
+    default: {
+      const { do: kind, ...terms } = action;
+      terms satisfies Record<string, never>;
+      return buildClause(language, `rule.then.${kind}`);
+    }
   }
 }
 

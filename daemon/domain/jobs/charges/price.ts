@@ -259,7 +259,8 @@ export interface Suggestion {
 }
 
 /** A change that a print rule makes to a job's print options. */
-export type RuledChange = "black" | "two-sided" | "confidential" | "watermark";
+export const ruledChanges = ["black", "two-sided", "confidential", "watermark"] as const;
+export type RuledChange = (typeof ruledChanges)[number];
 
 /** The effect of the site's print rules on a print. */
 export interface RuledQuote {

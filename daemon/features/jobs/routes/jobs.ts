@@ -1,6 +1,7 @@
 // API routes with which operators list and manage live and ended jobs.
 
 import { z } from "zod";
+import { ruledChanges } from "#domain/jobs/charges/price.ts";
 import type { RestView } from "#domain/jobs/job-rest.ts";
 import { senderSteps } from "#domain/jobs/sender-steps.ts";
 import { maxEffectLength } from "#domain/limits/rule-effect.ts";
@@ -194,7 +195,7 @@ export const jobPlace = z
       .exactOptional()
       .describe("The job would change size, as `otherwise` says, and so does not print by itself."),
     ruled: z
-      .array(z.enum(["black", "two-sided", "confidential", "watermark"]))
+      .array(z.enum(ruledChanges))
       .exactOptional()
       .describe("Changes that the print rules make to the job at this printer."),
     ruledActivity: z

@@ -11,9 +11,11 @@ import {
   usageError,
 } from "#cli/declare.ts";
 import { jobSources } from "#domain/jobs/job.ts";
+import type { RuleAction } from "#domain/limits/print-rule.ts";
 import type { RulesView } from "../routes/rules.ts";
 
 type Rule = RulesView["rules"][number];
+type Action = Rule["action"];
 
 export const ruleCommands = noun("rule", [
   command("add <name>", {
@@ -68,12 +70,9 @@ const formatRulePart = (part: Readonly<Record<string, unknown>>): string =>
     )
     .join(" · ");
 
-const yesPattern = /^(yes|oui|1|true)$/i;
-const isCount = (text: string): boolean => /^\d{1,6}$/.test(text);
-
 /**
- * Parses conditions such as `pages>50 color>10 cost>4.00 color=yes duplex=no group=A,B size=a3 title="*bill*"
- * hour=22:00-07:00 source=mail,portal label=confidential left<20 color-left<5 amount-left<2.00`. Quoted values may contain spaces.
+ * Parses conditions such as `pages>50 cost>4.00 duplex=no group=A,B title="*bill*" hour=22:00-07:00`. Quoted values
+ * may contain spaces.
  */
 function parseCondition(text: string): Rule["when"] {
   // The box validates the values, exactly as it does those from the console.
@@ -81,69 +80,80 @@ function parseCondition(text: string): Rule["when"] {
   for (const [part, name = "", sign = "", quoted, bare = ""] of text.matchAll(
     /([a-z-]+)([<>=])(?:"([^"]*)"|(\S+))|\S+/gi,
   )) {
-    const value = quoted ?? bare;
-    const read = readers[`${name.toLowerCase()}${sign}`]?.(value);
-    if (read === undefined) throw usageError("cli.usage.when", { text: part });
-    Object.assign(when, read);
+    const start = name.toLowerCase() + sign;
+    const [field, reader] = Object.entries(conditionReaders).find(([, [each]]) => each === start) ?? [];
+    const value = reader?.[1](quoted ?? bare);
+    if (!field || value === undefined) throw usageError("cli.usage.when", { text: part });
+    Object.assign(when, { [field]: value });
   }
   return when;
 }
 
-const listReader = (field: string) => (value: string) => ({
-  [field]: value.split(",").map((each) => each.trim()),
-});
+const readCount = (text: string) => (/^\d{1,6}$/.test(text) ? Number(text) : undefined);
+const readYes = (text: string) => /^(yes|oui|1|true)$/i.test(text);
+const readList = (text: string) => text.split(",").map((each) => each.trim());
 
-const readers: Readonly<Record<string, (value: string) => object | undefined>> = {
-  "pages>": (value) => (isCount(value) ? { pagesOver: Number(value) } : undefined),
-  "color>": (value) => (isCount(value) ? { colorPagesOver: Number(value) } : undefined),
-  "cost>": (value) => ({ costOver: parseAmount(value) }),
-  "left<": (value) => (isCount(value) ? { pagesLeftUnder: Number(value) } : undefined),
-  "color-left<": (value) => (isCount(value) ? { colorPagesLeftUnder: Number(value) } : undefined),
-  "amount-left<": (value) => ({ amountLeftUnder: parseAmount(value) }),
-  "source=": (value) => {
-    const sources = value.toLowerCase().split(",");
-    return sources.every((each) => jobSources.some((known) => known === each)) ? { sources } : undefined;
-  },
-  "label=": (value) => (/^(confidential|none)$/i.test(value) ? { label: value.toLowerCase() } : undefined),
-  "color=": (value) => ({ color: yesPattern.test(value) }),
-  "duplex=": (value) => ({ twoSided: yesPattern.test(value) }),
-  "group=": listReader("groups"),
-  "department=": listReader("departments"),
-  "user=": listReader("logins"),
-  "queue=": listReader("queues"),
-  "printer=": listReader("printers"),
-  "size=": (value) => ({ size: value.toLowerCase() }),
-  "format=": (value) => ({ format: value }),
-  "title=": (value) => ({ title: value }),
-  "hour=": (value) => {
-    const [, from, to] = /^(\d\d:\d\d)-(\d\d:\d\d)$/.exec(value) ?? [];
-    return from === undefined || to === undefined ? undefined : { hours: { from, to } };
-  },
-};
-
-/**
- * Parses an action: `black`, `two-sided`, `confidential`, `refuse=WHY`, `ask=QUESTION`, `suggest=PRINTER`,
- * `redirect=PRINTER`, `activity=NAME`, `price=50%`, `mail=ADDRESS` or `approve=WHO`. WHO is `user:LOGIN`,
- * `group:NAME`, `department-head` or `class-head`. `watermark` and `watermark-diagonal` may take `=TEXT`.
- */
-function parseAction(text: string): Rule["action"] {
-  const [, kind = "", value] = /^([a-z-]+)(?:=(.*))?$/s.exec(text.trim()) ?? [];
-  if ((kind === "black" || kind === "two-sided" || kind === "confidential") && value === undefined)
-    return { do: kind };
-  const message = value ? { message: value } : {};
-  if (kind === "refuse" || kind === "ask" || kind === "watermark") return { do: kind, ...message };
-  if (kind === "watermark-diagonal") return { do: "watermark", ...message, diagonal: true };
-  if ((kind === "suggest" || kind === "redirect") && value) return { do: kind, printer: value };
-  if (kind === "activity" && value) return { do: kind, activity: value };
-  if (kind === "mail" && value) return { do: kind, to: value };
-  const approver = kind === "approve" ? parseApprover(value ?? "") : undefined;
-  if (approver) return { do: "approve", approver };
-  if (kind === "price" && /^\d{1,3}%$/.test(value ?? ""))
-    return { do: kind, permille: 10 * Number.parseInt(value ?? "", 10) };
-  throw usageError("cli.usage.then", { text });
+function readSources(text: string) {
+  const sources = text.toLowerCase().split(",");
+  return sources.every((each) => jobSources.some((known) => known === each)) ? sources : undefined;
 }
 
-function parseApprover(text: string): Extract<Rule["action"], { do: "approve" }>["approver"] | undefined {
+function readHours(text: string) {
+  const [, from, to] = /^(\d\d:\d\d)-(\d\d:\d\d)$/.exec(text) ?? [];
+  return from && { from, to };
+}
+
+/** How each condition begins, and what reads the rest. A reader returns undefined for a wrong value. */
+const conditionReaders: Record<keyof Rule["when"], [string, (text: string) => unknown]> = {
+  pagesOver: ["pages>", readCount],
+  colorPagesOver: ["color>", readCount],
+  costOver: ["cost>", parseAmount],
+  pagesLeftUnder: ["left<", readCount],
+  colorPagesLeftUnder: ["color-left<", readCount],
+  amountLeftUnder: ["amount-left<", parseAmount],
+  sources: ["source=", readSources],
+  label: ["label=", (text) => /^(confidential|none)$/.exec(text.toLowerCase())?.[0]],
+  color: ["color=", readYes],
+  twoSided: ["duplex=", readYes],
+  groups: ["group=", readList],
+  departments: ["department=", readList],
+  logins: ["user=", readList],
+  queues: ["queue=", readList],
+  printers: ["printer=", readList],
+  size: ["size=", (text) => text.toLowerCase()],
+  format: ["format=", String],
+  title: ["title=", String],
+  hours: ["hour=", readHours],
+};
+
+/** Parses an action such as `black`, `refuse=WHY`, `price=50%` or `approve=group:NAME`. */
+function parseAction(text: string): Action {
+  const [, kind = "", value] = /^([a-z-]+)(?:=(.*))?$/s.exec(text.trim()) ?? [];
+  const message = value ? { message: value } : {};
+  const approver = parseApprover(value ?? "");
+  const percent = /^(\d{1,3})%$/.exec(value ?? "")?.[1];
+  const isBare = value === undefined;
+  const actions: Record<RuleAction["do"] | "watermark-diagonal", Action | false | "" | undefined> = {
+    black: isBare && { do: "black" },
+    "two-sided": isBare && { do: "two-sided" },
+    confidential: isBare && { do: "confidential" },
+    refuse: { do: "refuse", ...message },
+    ask: { do: "ask", ...message },
+    watermark: { do: "watermark", ...message },
+    "watermark-diagonal": { do: "watermark", ...message, diagonal: true },
+    suggest: value && { do: "suggest", printer: value },
+    redirect: value && { do: "redirect", printer: value },
+    activity: value && { do: "activity", activity: value },
+    mail: value && { do: "mail", to: value },
+    approve: approver && { do: "approve", approver },
+    price: percent && { do: "price", permille: 10 * Number(percent) },
+  };
+  const action = new Map(Object.entries(actions)).get(kind);
+  if (!action) throw usageError("cli.usage.then", { text });
+  return action;
+}
+
+function parseApprover(text: string): Extract<Action, { do: "approve" }>["approver"] | undefined {
   if (text === "department-head" || text === "class-head") return { kind: text };
   const [, kind, name] = /^(user|group):(.+)$/.exec(text) ?? [];
   return name === undefined ? undefined : { kind: kind === "user" ? "person" : "group", name };

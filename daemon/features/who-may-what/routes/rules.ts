@@ -4,12 +4,11 @@ import { z } from "zod";
 import { jobSources } from "#domain/jobs/job.ts";
 import { maxWatermarkMessageLength } from "#domain/jobs/watermark.ts";
 import { ineffectiveReasons } from "#domain/limits/ineffective-rule.ts";
-import { maxNamesInCondition, maxRules } from "#domain/limits/print-rule.ts";
-import type { RuleTrial } from "#domain/limits/rule-trial.ts";
-import { unrecordedFacts } from "#domain/limits/rule-trial.ts";
+import { maxNamesInCondition, maxRules, type RuleCondition } from "#domain/limits/print-rule.ts";
+import { type RuleTrial, unrecordedFacts } from "#domain/limits/rule-trial.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
-import type { ShapeWith } from "#http/schemas/shape-of.ts";
+import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   amount,
   byName,
@@ -35,42 +34,40 @@ const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.Z
   queue: Q,
   printer: P,
   money: M,
-) => ({
-  groups: names.exactOptional(),
-  departments: names.exactOptional(),
-  logins: names.exactOptional(),
-  queues: z.array(queue).min(1).max(maxNamesInCondition).exactOptional(),
-  printers: z.array(printer).min(1).max(maxNamesInCondition).exactOptional(),
-  pagesOver: count.exactOptional(),
-  colorPagesOver: count.exactOptional(),
-  costOver: money.exactOptional(),
-  color: z.boolean().exactOptional(),
-  twoSided: z.boolean().exactOptional(),
-  size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
-  format: text.exactOptional(),
-  title: text.exactOptional().describe("A pattern for the job's title, in which `*` matches anything."),
-  hours: hours.exactOptional(),
-  sources: z
-    .array(z.enum(jobSources))
-    .min(1)
-    .max(jobSources.length)
-    .exactOptional()
-    .describe("The ways by which the job may have arrived."),
-  label: z
-    .enum(["confidential", "none"])
-    .exactOptional()
-    .describe(
-      "Whether the document is marked as confidential: by its queue, its owner, its cover sheet or an earlier rule.",
-    ),
-  pagesLeftUnder: count
-    .min(1)
-    .exactOptional()
-    .describe(
-      "Before the job, a quota has less than this left. Never true for somebody without such a quota.",
-    ),
-  colorPagesLeftUnder: count.min(1).exactOptional(),
-  amountLeftUnder: money.exactOptional(),
-});
+) =>
+  ({
+    groups: names,
+    departments: names,
+    logins: names,
+    queues: z.array(queue).min(1).max(maxNamesInCondition),
+    printers: z.array(printer).min(1).max(maxNamesInCondition),
+    pagesOver: count,
+    colorPagesOver: count,
+    costOver: money,
+    color: z.boolean(),
+    twoSided: z.boolean(),
+    size: z.enum(["a3", "a4", "a5", "letter"]),
+    format: text,
+    title: text.describe("A pattern for the job's title, in which `*` matches anything."),
+    hours,
+    sources: z
+      .array(z.enum(jobSources))
+      .min(1)
+      .max(jobSources.length)
+      .describe("The ways by which the job may have arrived."),
+    label: z
+      .enum(["confidential", "none"])
+      .describe(
+        "Whether the document is marked as confidential: by its queue, its owner, its cover sheet or an earlier rule.",
+      ),
+    pagesLeftUnder: count
+      .min(1)
+      .describe(
+        "Before the job, a quota has less than this left. Never true for somebody without such a quota.",
+      ),
+    colorPagesLeftUnder: count.min(1),
+    amountLeftUnder: money,
+  }) satisfies ShapeOf<RuleCondition>;
 
 const approver = z
   .discriminatedUnion("kind", [
@@ -117,12 +114,12 @@ const ruleFields = {
 };
 const rule = z.strictObject({
   ...ruleFields,
-  when: z.strictObject(conditionSchema(queueName, printerName, amount)),
+  when: z.strictObject(conditionSchema(queueName, printerName, amount)).exactPartial(),
   action: actionSchema(printerName),
 });
 export const ruleView = z.object({
   ...ruleFields,
-  when: z.object(conditionSchema(z.string(), z.string(), moneyOut)),
+  when: z.object(conditionSchema(z.string(), z.string(), moneyOut)).exactPartial(),
   action: actionSchema(z.string()),
 });
 const ineffective = z

@@ -1,12 +1,13 @@
 // Stores the print rules, and applies them and the access rights to each release before it is priced.
 
 import { defined } from "#domain/defined.ts";
-import type { Quote, RuledQuote } from "#domain/jobs/charges/price.ts";
+import { type Quote, type RuledQuote, ruledChanges } from "#domain/jobs/charges/price.ts";
 import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
 import { isLabelledConfidential, type Job } from "#domain/jobs/job.ts";
 import { judgeRight, type PrinterFunction } from "#domain/limits/access-right.ts";
 import { toLocalTime } from "#domain/limits/opening-hours.ts";
 import {
+  levelOfRule,
   maxRules,
   type Rule,
   type RuleBook,
@@ -20,7 +21,7 @@ import type { User } from "#domain/people/user.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, widerRulesFrom } from "#state/feature-levels.ts";
+import { hasLevel } from "#state/feature-levels.ts";
 import { checkApproversExist } from "#state/limits/print-approvers.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
@@ -45,19 +46,11 @@ export const ruleCommands: CommandTable<RuleCommands> = {
   "set-rules": { decide: setRules, level: 2, ...usualRules.operator("local.change") },
 };
 
-const isUnknownToOlderBoxes = ({ when, action }: Rule): boolean =>
-  action.do === "approve" ||
-  action.do === "watermark" ||
-  when.sources !== undefined ||
-  when.label !== undefined ||
-  testsQuota(when);
-
 function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): RuleBook | Refusal {
   const before = readRuleBook(view);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
   if (command.rules.length > maxRules) return badInput("rules", "too-many", { n: maxRules });
-  if (!hasLevel(view, widerRulesFrom) && command.rules.some(isUnknownToOlderBoxes))
-    return refuse("upgrade-under-way");
+  if (!hasLevel(view, Math.max(0, ...command.rules.map(levelOfRule)))) return refuse("upgrade-under-way");
   const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
   if (unknown) return unknown;
   const version = nextVersion(before);
@@ -168,7 +161,7 @@ export function toRuledQuote({
   watermark,
 }: RuleOutcome): RuledQuote {
   const becomes = applied.flatMap(({ action }) =>
-    action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
+    ruledChanges.filter((change) => change === action.do && change !== "watermark"),
   );
   return {
     rules: applied.map(({ id }) => id),

@@ -1,12 +1,12 @@
 // Applies print rules and opening hours at a copier, to decide whether a user may copy, at what price and
-// for which activity. Rules about a queue, source, label, format, title or duplex apply only to documents.
+// for which activity.
 
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, QueueName } from "#domain/ids.ts";
 import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
 import { plainTicket, type Tally } from "#domain/jobs/document.ts";
 import { toLocalTime } from "#domain/limits/opening-hours.ts";
-import { type Rule, type RuleCondition, runRules, testsQuota } from "#domain/limits/print-rule.ts";
+import { actions, isKnownTo, type Rule, runRules } from "#domain/limits/print-rule.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import { displayName } from "#domain/printers/printing.ts";
@@ -46,33 +46,9 @@ export interface CopyVerdict {
   readonly prices: UserPrices;
 }
 
-const appliesToCopies: Readonly<Record<keyof RuleCondition, boolean>> = {
-  groups: true,
-  departments: true,
-  logins: true,
-  printers: true,
-  hours: true,
-  pagesOver: true,
-  colorPagesOver: true,
-  costOver: true,
-  color: true,
-  size: true,
-  pagesLeftUnder: true,
-  colorPagesLeftUnder: true,
-  amountLeftUnder: true,
-  sources: false,
-  label: false,
-  queues: false,
-  format: false,
-  title: false,
-  twoSided: false,
-};
-
 /** Whether a rule can be evaluated for copies and has an effect on them. */
 export const isForCopies = ({ when, action }: Rule): boolean =>
-  (Object.keys(appliesToCopies) as (keyof RuleCondition)[]).every(
-    (condition) => appliesToCopies[condition] || when[condition] === undefined,
-  ) && ["refuse", "approve", "black", "activity", "price"].includes(action.do);
+  actions[action.do].atCopiers && isKnownTo("copiers", when);
 
 /** Older boxes book a run in pieces, so its price cannot depend on its length. */
 const isPriceOfCopies = (view: KeyReader, { when }: Rule): boolean =>
@@ -81,16 +57,6 @@ const isPriceOfCopies = (view: KeyReader, { when }: Rule): boolean =>
     (when.pagesOver ?? when.colorPagesOver ?? when.costOver) === undefined
       ? ruledCopyPricesFrom
       : copyRunsFrom,
-  );
-
-/**
- * Whether a print rule depends on the time, page count, cost or quota left of a single copier session. Those details are
- * unknown for a copier that manages user codes itself, because it reports only totals.
- */
-const needsSessionDetails = ({ when }: Rule): boolean =>
-  testsQuota(when) ||
-  (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(
-    (condition) => when[condition] !== undefined,
   );
 
 export function judgeCopies(
@@ -104,7 +70,7 @@ export function judgeCopies(
       (rule) =>
         isForCopies(rule) &&
         (rule.action.do !== "price" || isPriceOfCopies(view, rule)) &&
-        !(copier.interface === "codes" && needsSessionDetails(rule)),
+        (copier.interface !== "codes" || isKnownTo("code-copiers", rule.when)),
     ) ?? [];
   if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen, prices: own };
   const quote = quoteCopies("copy", sides, own);
