@@ -4,7 +4,6 @@ export const scim = {
   "source.scim.address": "SCIM address",
   "source.scim.no-name":
     "A service on the internet needs a public name and certificate. Set them under Network.",
-  "source.scim.token": "Token",
   "source.scim.token.none": "No token: nothing can be sent.",
   "source.scim.token.works": "Made by {maker} on {day}. It ends if they stop being an administrator.",
   "source.scim.token.once": "Copy the token now: you won't see it again.",

@@ -7,7 +7,6 @@ export const scim: Translation<typeof english> = {
   "source.scim.address": "Adresse SCIM",
   "source.scim.no-name":
     "Un service sur Internet exige un nom et un certificat publics. Réglez-les dans Réseau.",
-  "source.scim.token": "Jeton",
   "source.scim.token.none": "Aucun jeton : aucun envoi n'est possible.",
   "source.scim.token.works": "Créé par {maker} le {day}. Il prend fin avec ses droits d'administrateur.",
   "source.scim.token.once": "Copiez le jeton maintenant : il ne s'affichera plus.",

@@ -196,4 +196,5 @@ export const sources = {
   "source.scim.paused.hint": "People are still received, and applied after the pause.",
   "source.problem.token-ended":
     "The token's maker is no longer an administrator. Make a new token, and paste it at the sending service.",
+  "source.scim.token": "Token",
 } as const;

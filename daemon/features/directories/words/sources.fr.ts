@@ -200,4 +200,5 @@ export const sources: Translation<typeof english> = {
   "source.scim.paused.hint": "Les envois sont reçus, puis appliqués après la pause.",
   "source.problem.token-ended":
     "L'auteur du jeton n'est plus administrateur. Créez un nouveau jeton et collez-le dans le service qui envoie.",
+  "source.scim.token": "Jeton",
 };
