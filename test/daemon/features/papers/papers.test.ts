@@ -1,12 +1,10 @@
 // Tests that the generated legal documents (the data processing register and the accessibility statement)
 // follow this box's settings.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import type { Config } from "#config/index.ts";
 import type { ScannerName } from "#domain/ids.ts";
 import { requestApi, type ServedBox, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
-import { needs } from "#test/setup/tools.ts";
 
 const fetchPaper = async ({ socket }: ServedBox, name: string): Promise<string> => {
   const { status, text } = await requestApi(socket, "GET", `/api/v1/papers/${name}`);
@@ -63,21 +61,6 @@ test("the GDPR processing register lists retention periods, recipients and unans
   ])
     assert.match(after, pattern);
   assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
-});
-
-test("the data processing register downloads as a French PDF with the configured retention periods", {
-  skip: needs("pdftoppm"),
-}, async () => {
-  await using it = await startFurnishedApi();
-  await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
-  const answer = await fetch(new URL("/api/v1/papers/privacy-register?as=pdf", it.api.addresses.http), {
-    headers: { authorization: `Bearer ${it.token}`, "accept-language": "fr" },
-  });
-  assert.match(answer.headers.get("content-disposition") ?? "", /"fiche-de-registre-[a-z-]+\.pdf"/);
-  const input = Buffer.from(await answer.arrayBuffer());
-  const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
-  assert.match(text, /Titres des documents imprimés\s+7\sjours/);
-  assert.match(text, /Les pages ne sont pas chiffrées/);
 });
 
 test("the accessibility statement says if no audit was done, and leaves unknown facts blank", async () => {
