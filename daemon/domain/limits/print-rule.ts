@@ -73,8 +73,10 @@ type Conditions = typeof conditions;
 type ConditionName = keyof Conditions;
 const conditionNames = Object.keys(conditions) as ConditionName[];
 
+type ConditionValues = { readonly [Name in ConditionName]: Parameters<Conditions[Name]["matches"]>[0] };
+
 /** A rule's condition. All fields that are present must match. */
-export type RuleCondition = { readonly [Name in ConditionName]?: Parameters<Conditions[Name]["matches"]>[0] };
+export type RuleCondition = Partial<ConditionValues>;
 
 export const isKnownTo = (use: RuleUse, when: RuleCondition): boolean =>
   conditionNames.every((name) => when[name] === undefined || !conditions[name].unknownTo.includes(use));
@@ -288,9 +290,18 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
 }
 
 const matchesCondition = (when: RuleCondition, print: Print): boolean =>
-  conditionNames.every(
-    (name) => when[name] === undefined || conditions[name].matches(when[name] as never, print),
-  );
+  conditionNames.every((name) => matchesValue(name, when[name], print));
+
+function matchesValue<Name extends ConditionName>(
+  name: Name,
+  value: ConditionValues[Name] | undefined,
+  print: Print,
+): boolean {
+  const tests: {
+    [Each in ConditionName]: { matches: (value: ConditionValues[Each], print: Print) => boolean };
+  } = conditions;
+  return value === undefined || tests[name].matches(value, print);
+}
 
 const foldedLists = new WeakMap<readonly string[], ReadonlySet<string>>();
 

@@ -13,7 +13,7 @@ import type { Command } from "#state/commands.ts";
 import { transactionLimits } from "#state/decide/store-limits.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
-import { partial } from "#test/fakes/partial.ts";
+import { answerQueries } from "#test/fakes/partial.ts";
 import { createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
 import { type Step, steps } from "./every-field.ts";
@@ -29,8 +29,10 @@ function execute(world: World, ...commands: readonly Step[]): AuditRow[] {
   return world.rows.slice(first).filter((row) => row.kind === "audit");
 }
 
-type Reader = Parameters<typeof describeAuditDetails>[1];
-const accounting = partial<Reader["accounting"]>({ query: () => undefined as never });
+const none = (): undefined => undefined;
+const accounting = {
+  query: answerQueries({ box: none, till: none, "unit-title": none, user: none, "user-by-name": none }),
+};
 
 const describe = (rows: readonly AuditRow[], language: "en" | "fr"): string[] =>
   rows
