@@ -52,7 +52,8 @@ function textsOf(value: unknown, key = ""): [string, string][] {
 
 for (const language of ["fr", "en"] as const) {
   const folder = new URL(`../../../daemon/words/${language}/`, import.meta.url);
-  for (const file of readdirSync(folder))
+  // The JSON file holds the API's reference, which is written for programmers.
+  for (const file of readdirSync(folder).filter((name) => name.endsWith(".ts")))
     test(`the messages in ${language}/${file} follow the style rules`, async () => {
       const texts = Object.values((await import(new URL(file, folder).href)) as object).flatMap((words) =>
         textsOf(words),

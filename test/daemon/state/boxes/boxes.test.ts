@@ -177,6 +177,7 @@ test("when one box is forced to run the cluster alone, the other boxes lose thei
     incarnation: "next",
     former: ["i"],
     currency: "EUR",
+    sharedUuids: { box },
   });
   const { role, promoted, revoked } = world.get("/q/box/box-2") as Record<string, unknown>;
   assert.deepEqual([role, promoted, revoked], ["observer", undefined, ["02"]]);

@@ -31,7 +31,7 @@ function execute(world: World, ...commands: readonly Step[]): AuditRow[] {
 
 const none = (): undefined => undefined;
 const accounting = {
-  query: answerQueries({ box: none, till: none, "unit-title": none, user: none, "user-by-name": none }),
+  query: answerQueries({ box: none, printer: none, till: none, "unit-title": none, user: none, "user-by-name": none }),
 };
 
 const describe = (rows: readonly AuditRow[], language: "en" | "fr"): string[] =>
