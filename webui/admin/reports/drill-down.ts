@@ -1,7 +1,7 @@
 // Builds the link from a figure in a report to the jobs, ledger entries or faults that it sums up.
 
 import type { ReportView } from "#features/reports/routes/reports.ts";
-import { defined } from "#words/defined.ts";
+import { defined } from "../../../daemon/words/defined.ts";
 import { reportJobsUrl } from "../parts/urls.ts";
 import { reportUrl } from "./report-address.ts";
 
