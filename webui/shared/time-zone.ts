@@ -1,5 +1,5 @@
 // Date and time helpers that work in the site's time zone, whatever the browser's is.
-import { defined } from "#words/defined.ts";
+import { defined } from "../../daemon/words/defined.ts";
 import { dayMs } from "./time-units.ts";
 
 /**

@@ -118,7 +118,8 @@ test("a card at a copier's panel prints what is held, and starts a paid session 
   );
   assert.equal((await fetchUser(next)).balance, 46_000);
   assert.equal((await (await connectPanel(next, secret)).panel.showCard("C0FFEE")).output, ameliesEntry);
-  assert.ok(!JSON.stringify([await next.rows(), await next.quoin("copier", "list")]).includes("secret"));
+  assert.ok(!JSON.stringify(await next.rows()).includes(secret));
+  assert.ok(!JSON.stringify(await next.quoin("copier", "list")).includes("secret"));
   await restarted?.kill();
 });
 
