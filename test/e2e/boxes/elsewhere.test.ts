@@ -157,6 +157,14 @@ test("a job released at two boxes prints once, and one from an unreachable box o
     );
     await waitForPricedJobs(boxes.at(1), 1);
     await boxes.cutPower(0);
+    // A release that meets the election is refused, and the person has to ask again.
+    await boxes.waitForView(
+      1,
+      ({ boxes: all }) =>
+        all.some(({ name, state }) => name === "box1" && state === "silent") &&
+        all.some(({ name, executor }) => name !== "box1" && executor),
+      "the other two go on without it",
+    );
     await releaseWithRetries(boxes.at(1));
     await untilEqualInCluster(
       "it is printed from the copy, and charged",

@@ -151,8 +151,8 @@ export async function releaseWithCard(box: TestBox, card = "C0FFEE"): Promise<vo
 }
 
 /**
- * Releases all jobs at the terminal. While the cluster elects a new leader, the terminal says to try again;
- * this helper then signs in again, as a user would.
+ * Releases all jobs at the terminal, once. While the cluster elects a new leader, the terminal may refuse the
+ * card; this helper then shows it again, as a user would.
  */
 export async function releaseWithRetries(box: TestBox, card = "C0FFEE"): Promise<void> {
   await until("the terminal to take the card", async () => {
