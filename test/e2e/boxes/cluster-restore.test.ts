@@ -74,7 +74,8 @@ test("a destroyed cluster is restored on a new box, and a surviving box's offlin
   await untilEqualInCluster("what was paid at the survivor is there", () => credit(restarted), 60_000);
   await untilEqualInCluster("both know the same", () => credit(survivor), 60_000);
   assert.equal((await restarted.client.call("GET /api/v1/ledger/verification", {})).ok, true);
-  const paid = (await restarted.rows()).flatMap((row) => (row.kind === "top-up" ? [row.reason] : []));
-  assert.deepEqual(paid.slice(-1), ["cut off"]);
+  // The payment that was lost with the box goes to suspense without its reason, before or after the survivor's.
+  const paid = (await restarted.rows()).flatMap((row) => (row.kind === "top-up" ? (row.reason ?? []) : []));
+  assert.deepEqual(paid, ["cash", "cut off"]);
   await untilEqualInCluster("nothing is left to do", async () => (await listLeftToDo(restarted)).length, 0);
 });
