@@ -14,7 +14,7 @@ export function fileReport(
 ): string {
   const errors = records.flatMap((line) =>
     line.kind === "test" && line.end === "failed"
-      ? [`✖ ${file}: ${line.name}\n${indent(line.error ?? "")}`]
+      ? [`✖ ${file}: ${line.name}\n${indent(line.error ?? line.why ?? "")}`]
       : [],
   );
   const times = records.flatMap((line) =>

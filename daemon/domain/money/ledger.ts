@@ -28,7 +28,7 @@ import type { Refusal } from "../refusal.ts";
 import type { Alert } from "../reports/alert.ts";
 import type { AuditChange } from "../reports/audit-changes.ts";
 import type { Savings } from "../reports/saving.ts";
-import type { BookkeepingSettings } from "./bookkeeping.ts";
+import type { SavedBookkeeping } from "./bookkeeping.ts";
 import type { ClosedBudget, MonthClosing } from "./closed-month.ts";
 import type { Grant } from "./grant.ts";
 import type { Money } from "./money.ts";
@@ -309,7 +309,7 @@ export interface AuditRow extends RowBase {
   readonly moreVat?: readonly Vat[];
   readonly receipt?: string;
   /** Set on the row that records new settings of the bookkeeper's journal. */
-  readonly bookkeeping?: BookkeepingSettings;
+  readonly bookkeeping?: SavedBookkeeping;
   /** Set on the row that closes a month. */
   readonly closing?: MonthClosing;
   /** Set on a row that lists further budgets of a month that is being closed. */

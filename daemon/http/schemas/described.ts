@@ -327,6 +327,7 @@ const auditRow = z.object({
       firstMonth: z.int(),
       siren: z.string(),
       accounts: texts,
+      version: z.int(),
     })
     .exactOptional()
     .describe("New settings of the accounting export."),
