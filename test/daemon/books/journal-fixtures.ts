@@ -32,7 +32,7 @@ export class WrittenLedger {
   set(change: Partial<BookkeepingSettings> = {}): void {
     this.audit({
       id: rowId(toBookkeepingAct(++this.#version), 0),
-      bookkeeping: { ...frenchBookkeeping, ...change },
+      bookkeeping: { ...frenchBookkeeping, ...change, version: this.#version },
     });
   }
 

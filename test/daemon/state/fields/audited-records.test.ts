@@ -13,7 +13,7 @@ import type { Command } from "#state/commands.ts";
 import { transactionLimits } from "#state/decide/store-limits.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
-import { answerQueries } from "#test/fakes/partial.ts";
+import { answerQueries, partial } from "#test/fakes/partial.ts";
 import { createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
 import { type Step, steps } from "./every-field.ts";
@@ -30,9 +30,16 @@ function execute(world: World, ...commands: readonly Step[]): AuditRow[] {
 }
 
 const none = (): undefined => undefined;
-const accounting = {
-  query: answerQueries({ box: none, printer: none, till: none, "unit-title": none, user: none, "user-by-name": none }),
-};
+const accounting = partial<Parameters<typeof describeAuditDetails>[1]["accounting"]>({
+  query: answerQueries({
+    box: none,
+    printer: none,
+    till: none,
+    "unit-title": ({ unit }) => unit,
+    user: none,
+    "user-by-name": none,
+  }),
+});
 
 const describe = (rows: readonly AuditRow[], language: "en" | "fr"): string[] =>
   rows
