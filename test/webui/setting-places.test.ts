@@ -98,12 +98,15 @@ test("an API error that a setting can fix gets a link to that setting's console 
   assert.match(findRefusalLink("bad-input", { detail: "other-port" }) ?? "", /setting=printers\.ports$/);
   assert.equal(findRefusalLink("bad-input", { detail: "missing" }), undefined);
   const cwd = join(import.meta.dirname, "../../webui/admin");
-  const shown = execFileSync("grep", ["-rhoE", 'after="[^"]+"', "."], { cwd, encoding: "utf8" });
+  const shown = execFileSync("grep", ["-rhoE", 'after=("[^"]+"|[{]`[^$]+[$])', "."], {
+    cwd,
+    encoding: "utf8",
+  });
   const hints = Object.keys(settingLinks).filter(
     (key) => !/^(doctor|refused|detail|source\.problem)\./.test(key),
   );
   assert.deepEqual(
-    hints.filter((key) => !shown.includes(`"${key}"`)),
+    hints.filter((key) => !shown.includes(`"${key}"`) && !shown.includes(`\`${key.replace(/\w+$/, "")}$`)),
     [],
   );
 });
@@ -141,6 +144,7 @@ test("after the first run, no page has a second form for a setting", () => {
   assert.deepEqual(execFileSync("grep", args, { cwd, encoding: "utf8" }).trim().split("\n").sort(), [
     "./cluster/precautions.tsx", // One button that accepts a proposal.
     "./cluster/record.tsx", // A box of a cluster is named where its site is chosen.
+    "./library/library-setup.tsx", // A step of the first run.
     "./network/encryption-offer.tsx", // One button that fixes a finding.
     "./network/network-authority.tsx", // This setting's only form, which takes files.
     "./sign-in/recovery-code.tsx", // A question of the first run.

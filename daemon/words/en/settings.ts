@@ -256,7 +256,7 @@ export const settings = {
   },
   "library.cardAlone": {
     label: "Sign in by the card's number alone",
-    what: "Only for a library system that checks no PINs. Anyone who knows a number can then use that patron's credit and documents.",
+    what: "Only for a library system that checks no PINs. Anyone who knows a number can then use that patron's account and documents.",
   },
   "library.stopLost": { label: "Refuse lost cards", what: "A finder can't print with it." },
   "library.stopExpired": {

@@ -358,7 +358,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "library.cardAlone": {
     label: "Se connecter avec le seul numéro de carte",
-    what: "Seulement si le système ne vérifie aucun PIN. Connaître un numéro donne alors accès au crédit et aux documents du lecteur.",
+    what: "Seulement si le système ne vérifie aucun PIN. Connaître un numéro donne alors accès au compte et aux documents du lecteur.",
   },
   "library.stopLost": {
     label: "Refuser les cartes perdues",
