@@ -32,6 +32,12 @@ const rowBase = {
     .partialRecord(z.string(), z.string())
     .exactOptional()
     .describe("Hashes of the personal values that were erased, by field."),
+  salts: z
+    .partialRecord(z.string(), z.string())
+    .exactOptional()
+    .describe("Once a personal value is erased, the salts of the others replace `salt`."),
+  sealed: optionalString.describe("The encrypted title, if this box lacks its key."),
+  hidden: z.array(z.string()).exactOptional().describe("The personal fields that are served empty."),
 };
 
 const legs = z
