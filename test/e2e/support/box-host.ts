@@ -13,7 +13,8 @@ export type HostAnswer = { readonly id: number } & (
 
 process.umask(0o077);
 stopForcedCollections();
-const boxes = new Map<string, Box>();
+/** The boxes by data directory. A promise is pending while its box starts or restarts. */
+const boxes = new Map<string, Promise<Box>>();
 
 process.on(
   "message",
@@ -25,26 +26,29 @@ process.on("disconnect", () => process.exit());
 async function handleRequest(request: HostRequest & { readonly id: number }): Promise<HostAnswer> {
   const { id } = request;
   try {
-    if ("start" in request) return { id, ready: (await startAndSupervise(request.start)).ready };
+    if ("start" in request)
+      return { id, ready: (await supervise(request.start, startBox(request.start))).ready };
     const box = boxes.get(request.stop);
     boxes.delete(request.stop);
-    await box?.stop();
+    // A restart ends first, because the test deletes the data directory as soon as it has the answer.
+    await (await box)?.stop();
     return { id };
   } catch (error) {
     return { id, refused: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }
 
-/** Starts a box, and restarts it whenever it requests a restart, as `quoin run` does. */
-async function startAndSupervise(options: BoxOptions, before?: Box["before"]): Promise<Box> {
-  const box = await startBox(options, before);
-  boxes.set(options.data, box);
+/** Restarts a box whenever it requests a restart, as `quoin run` does. */
+async function supervise(options: BoxOptions, starting: Promise<Box>): Promise<Box> {
+  boxes.set(options.data, starting);
+  const box = await starting;
   void box.failed.then((error) =>
     process.stderr.write(`the box in ${options.data} failed: ${error.message}\n`),
   );
   void box.restartAsked.then(async () => {
-    await box.stop();
-    if (boxes.has(options.data)) await startAndSupervise(options, box.before);
+    if (boxes.get(options.data) !== starting) return; // the test has stopped it
+    const restarting = box.stop().then(() => startBox(options, box.before));
+    await supervise(options, restarting);
   });
   return box;
 }
