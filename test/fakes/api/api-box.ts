@@ -70,7 +70,7 @@ import { createMailServices } from "./api-mail.ts";
 import type { BoxParts } from "./api-parts.ts";
 import { createFakePrinters, type FakeCondition } from "./api-printers.ts";
 import { noScans } from "./api-scans.ts";
-import { settingsWithoutFile } from "./api-settings.ts";
+import { settingsWithoutFile, unsharedSettings } from "./api-settings.ts";
 import { createFakeTerminals, noPaymentDevices } from "./api-terminals.ts";
 
 export interface FakeBox {
@@ -475,6 +475,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     }),
     ...stubBackups,
     ...settingsWithoutFile,
+    sharedSettings: unsharedSettings(reader),
   };
   return Object.assign(fake, { deps });
 }

@@ -1,6 +1,8 @@
 // The real settings service for API tests, without a settings file.
 import { type LayeredConfig, loadLayers } from "#config/index.ts";
 import { BoxSettings } from "#settings/layered-settings.ts";
+import { SettingsInState } from "#settings/settings-in-state.ts";
+import type { StateReader } from "#state/storage/reader.ts";
 import { partial } from "../partial.ts";
 import type { BoxParts } from "./api-parts.ts";
 
@@ -8,17 +10,25 @@ const emptyLog = { newestFirst: async function* () {}, oldest: async () => undef
 
 export const settingsWithoutFile: Pick<
   BoxParts,
-  "settings" | "sharedSettings" | "restart" | "logFiles" | "securityLog" | "routes" | "raftProgress"
+  "settings" | "restart" | "logFiles" | "securityLog" | "routes" | "raftProgress"
 > = {
   settings: new BoxSettings(
     { data: "nowhere", flags: {}, judge: () => [] },
     loadLayers([]) as LayeredConfig,
     {},
   ),
-  sharedSettings: partial({ isOn: false }),
   restart: () => undefined,
   logFiles: { ...emptyLog, general: emptyLog },
   securityLog: emptyLog,
   routes: {},
   raftProgress: async () => undefined,
 };
+
+/** The box shares no settings, but it knows the cluster's members from the state. */
+export const unsharedSettings = (reader: StateReader): BoxParts["sharedSettings"] =>
+  partial({
+    isOn: false,
+    get state() {
+      return new SettingsInState(reader);
+    },
+  });
