@@ -4,7 +4,8 @@ import type { Unit } from "#domain/people/organisational-unit.ts";
 import { freeTextFields, mapFields } from "#domain/people/person-fields.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Source } from "#domain/people/user-source.ts";
-import { type FieldTable, title, unless, within } from "./field-table.ts";
+import type { AuditValue } from "#domain/reports/audit-changes.ts";
+import { type FieldTable, title, unless, type ValueFormat, within } from "./field-table.ts";
 
 /** Whatever could identify the user is `hidden`. */
 export const userFields = {
@@ -88,14 +89,56 @@ export const unitFields = {
   version: "internal",
 } as const satisfies FieldTable<Unit>;
 
-/** Each kind of source has options of its own. Nested ones read as `login=uid, name=cn`. */
-function toOptionText(value: unknown): string {
-  if (typeof value !== "object" || value === null) return String(value);
-  if (Array.isArray(value)) return value.map(toOptionText).join(", ");
-  return Object.entries(value)
-    .map(([name, part]) => `${name}=${toOptionText(part)}`)
-    .join(", ");
-}
+/** A further server is read as its address and its fingerprint. */
+const readOption = (value: unknown): AuditValue =>
+  typeof value === "object"
+    ? Object.values(value ?? {})
+        .flatMap(readOption)
+        .map(String)
+    : (value as AuditValue);
+
+const option = <const Label extends string>(label: Label, format: ValueFormat = { audit: "text" }) => ({
+  ...format,
+  label,
+  read: readOption,
+});
+
+/** The options of all kinds of source. `audited-records.test.ts` holds them to the fields of their schemas. */
+const sourceOptionFields = {
+  preset: option("source.preset", { audit: "word", words: "source.preset" }),
+  address: option("source.address"),
+  fallbacks: option("source.fallbacks"),
+  startTls: option("source.start-tls", { audit: "switch" }),
+  authority: option("source.authority"),
+  fingerprint: option("certificate.fingerprint"),
+  clientCertificate: option("source.client"),
+  account: option("source.account"),
+  base: option("source.base"),
+  filter: option("source.filter"),
+  groupBase: option("source.group-base"),
+  groupNames: option("source.group-names"),
+  attributes: {
+    key: { audit: "word", words: "source.field" },
+    // An empty list turns off the attributes of the preset, so it is a change too.
+    each: { audit: "text", label: "source.mapping", read: (names: string) => names || "–" },
+  },
+  schedule: { fields: { at: option("source.at"), everyHours: option("source.every") } },
+  tenant: option("source.cloud.tenant"),
+  clientId: option("source.cloud.client"),
+  secretEndsOn: option("source.cloud.secret-ends", { audit: "day" }),
+  administrator: option("source.cloud.administrator"),
+  only: option("source.cloud.only"),
+  except: option("source.cloud.except"),
+  box: option("unit.boxes", { audit: "box" }),
+  file: option("source.file"),
+  sheet: option("import.sheet"),
+  headerRow: option("import.header-row"),
+  columns: option("import.columns", { audit: "word", words: "import.field" }),
+  logins: option("import.logins", { audit: "word", words: "import.logins" }),
+  dates: option("import.voucher.dates", { audit: "word", words: "import.voucher.dates" }),
+  group: option("import.group"),
+  creditAs: option("origin.question", { audit: "word", words: "origin" }),
+} as const;
 
 export const sourceFields = {
   name: "internal",
@@ -103,10 +146,7 @@ export const sourceFields = {
   kind: { audit: "word", words: "source.kind", label: "source.kind" },
   order: { audit: "number", label: "audit.label.priority", read: unless(0) },
   domains: { audit: "name", label: "source.domains" },
-  options: {
-    key: { audit: "word", words: "source" },
-    each: { audit: "text", label: "printer.tab.settings", read: toOptionText },
-  },
+  options: { fields: sourceOptionFields },
   secret: { audit: "hidden", label: "field.secret" },
   sealedKey: { audit: "hidden", label: "source.client" },
   token: { audit: "hidden", label: "source.scim.token" },

@@ -27,6 +27,8 @@ export const sources = {
   "source.preset.active-directory": "Active Directory",
   "source.preset.openldap": "OpenLDAP",
   "source.preset.supann": "SupAnn (universities)",
+  "source.preset.entra": "Microsoft 365",
+  "source.preset.google": "Google Workspace",
   "source.address": "Address",
   "source.address.hint": "For example ldaps://dc1.site.example",
   "source.fallbacks": "Further servers",

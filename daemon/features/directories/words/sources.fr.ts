@@ -30,6 +30,8 @@ export const sources: Translation<typeof english> = {
   "source.preset.active-directory": "Active Directory",
   "source.preset.openldap": "OpenLDAP",
   "source.preset.supann": "SupAnn (universités)",
+  "source.preset.entra": "Microsoft 365",
+  "source.preset.google": "Google Workspace",
   "source.address": "Adresse",
   "source.address.hint": "Par exemple ldaps://dc1.site.example",
   "source.fallbacks": "Autres serveurs",

@@ -8,10 +8,15 @@ import type { AuditRow } from "#domain/money/ledger.ts";
 import { defaultRetention } from "#domain/people/personal-data-retention.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import type { CloudOptions } from "#features/directories/sources/clouds/cloud-settings.ts";
+import type { DirectoryOptions, SyncSchedule } from "#features/directories/sources/ldap-settings.ts";
+import type { ListOptions } from "#features/directories/sources/list-options.ts";
+import type { ScimOptions } from "#features/directories/sources/scim-settings.ts";
 import { describeAuditDetails } from "#features/reports/audit/change-details.ts";
 import type { Command } from "#state/commands.ts";
 import { transactionLimits } from "#state/decide/store-limits.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
+import type { sourceFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import { answerQueries, partial } from "#test/fakes/partial.ts";
 import { createSchool, hall, operator } from "../school.ts";
@@ -59,6 +64,16 @@ const changedElsewhere = [
   "nightly backup set: paused",
 ];
 
+type KeyOf<Choice> = Choice extends unknown ? keyof Choice : never;
+type SourceOption = KeyOf<DirectoryOptions | CloudOptions | ListOptions | ScimOptions>;
+
+// The state cannot import the schemas of a source's options, so this file compiles only if their table has them all.
+type OptionFields = typeof sourceFields.options.fields;
+((name: SourceOption) => name) satisfies (name: SourceOption) => keyof OptionFields;
+((name: keyof SyncSchedule) => name) satisfies (
+  name: keyof SyncSchedule,
+) => keyof OptionFields["schedule"]["fields"];
+
 test("an operator changes every field of every record, and the audit holds each change but no secret", () => {
   const rows = execute(createSchool(), ...steps);
   const missing = auditedRecords
@@ -84,6 +99,12 @@ test("an auditor reads opening hours, rights, prices and rules in their language
       "Printer (hall, Print in colour): none → no",
       "Next prices › Special paper, extra per sheet (Card): none → €0.07",
       "If › Number of pages (Large jobs): none → 4",
+      "Kind of directory: none → OpenLDAP",
+      "Further servers: none → ldaps://b.example",
+      "Fields (Login): none → uid",
+      "Fields (Cards): none → –",
+      "Directory (tenant) ID: none → school.example",
+      "Make logins from: none → The e-mail address",
     ],
     fr: ["Horaires : aucun → lun. mar. 8 h – 18 h 30", "Mot de passe : modification"],
   };

@@ -203,6 +203,36 @@ const source = {
   kind: "directory",
   options: { address: "ldaps://a.example", startTls: true },
 };
+/** The state does not look at which options belong to which kind of source. */
+const sourceOptions = {
+  preset: "openldap",
+  fallbacks: [{ address: "ldaps://b.example" }],
+  authority: "a".repeat(2_000),
+  fingerprint: "AA:BB",
+  clientCertificate: "c".repeat(2_000),
+  account: "cn=reader",
+  base: "dc=example",
+  filter: "(uid=*)",
+  groupBase: "ou=groups",
+  groupNames: "staff*",
+  attributes: { login: "uid", cards: "" },
+  schedule: { at: "02:00", everyHours: 4 },
+  tenant: "school.example",
+  clientId: "quoin",
+  secretEndsOn: "2030-01-31",
+  administrator: "admin@school.example",
+  only: ["Staff"],
+  except: ["Guests"],
+  box: "attic",
+  file: "staff.csv",
+  sheet: 2,
+  headerRow: 3,
+  columns: ["login", "", "name"],
+  logins: "email",
+  dates: "day-first",
+  group: "staff",
+  creditAs: "offered",
+};
 const provider = { name: "sso", kind: "saml", address: "https://sso.example/in" };
 
 const peopleSteps: readonly Step[] = [
@@ -258,7 +288,7 @@ const peopleSteps: readonly Step[] = [
     {
       source: {
         ...source,
-        options: { ...source.options, clientCertificate: "c".repeat(2_000) },
+        options: { ...source.options, ...sourceOptions },
         secret: "private",
         sealedKey: "private",
       },
