@@ -46,7 +46,7 @@ const changeHistorySchema = z.object({
       by: z.string(),
       unsent: z.literal(true).exactOptional(),
       checksum: z.int().exactOptional(),
-    }),
+    } satisfies Record<keyof Change, z.ZodType>),
   ),
 });
 

@@ -1,4 +1,6 @@
 // Moves the charge of an ended job to another payer.
+
+import type { Contract } from "#contract.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, refundCommandId } from "#domain/ids.ts";
@@ -8,15 +10,12 @@ import { type Money, zero } from "#domain/money/money.ts";
 import { listPriceOfCharge, movedChargeId, payerOfCharge } from "#domain/money/moved-charge.ts";
 import { orderOfCharge } from "#domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { Call } from "#http/handler.ts";
 import { rehearse } from "#http/previews.ts";
 import { chargesOfJob, type JobCharge, listChargeHistory } from "./job-refund-lookup.ts";
 import type { MovedChargeView } from "./routes/refunds.ts";
 
-interface MoveBody {
-  readonly purse: Purse;
-  readonly charge?: string;
-  readonly reason: string;
-}
+type MoveBody = Call<Contract["PUT /api/v1/jobs/{job}/payer"]>["body"];
 
 /** Finds the charge that a request names, even if it was moved since, or else the job's first. */
 function findCharge(core: Core, job: JobId, id: string | undefined): JobCharge | undefined {

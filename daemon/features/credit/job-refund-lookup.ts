@@ -1,5 +1,6 @@
 // Finds the charges of an ended job with their refunds, and refunds one of them.
 
+import type { Contract } from "#contract.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type ReservationId, refundCommandId, rowId } from "#domain/ids.ts";
@@ -17,6 +18,7 @@ import {
 } from "#domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
+import type { Call } from "#http/handler.ts";
 import type { JobMoney } from "./routes/refunds.ts";
 
 export interface JobCharge extends ChargeRows {
@@ -123,14 +125,7 @@ export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow |
 }
 
 /** What an operator wants to refund. Without an amount or pages it is the whole charge. */
-interface RefundBody {
-  readonly amount?: number;
-  readonly pages?: number;
-  readonly colorPages?: number;
-  /** Selects the charge if the job has several. Defaults to the first. */
-  readonly charge?: string;
-  readonly reason: string;
-}
+type RefundBody = Call<Contract["PUT /api/v1/jobs/{job}/refund"]>["body"];
 
 /**
  * Finds the charge that an operator wants to refund and computes the amount. Returns undefined if the job has

@@ -4,7 +4,9 @@ import { obstacles } from "#domain/limits/print-terms.ts";
 import { finding } from "#features/diagnosis/routes.ts";
 import { currentAlert } from "#features/printers/routes.ts";
 import { defineRoutes } from "#http/route.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
+import type { BlockedPeople } from "#state/people/blocked-people.ts";
 
 const ownTask = z.discriminatedUnion("kind", [
   z
@@ -26,7 +28,7 @@ const ownTask = z.discriminatedUnion("kind", [
       .literal(true)
       .exactOptional()
       .describe("Set if a rule gives some of their documents another price or payer."),
-  }),
+  } satisfies ShapeWith<keyof BlockedPeople>),
   z.object({
     kind: z.literal("refund"),
     reservation: z.string(),

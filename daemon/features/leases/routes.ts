@@ -3,10 +3,13 @@ import { z } from "zod";
 import { money } from "#domain/money/money.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
+import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import { done, maxTextLength, moneyOut, version } from "#http/schemas/shapes.ts";
-import { priceDoubts } from "./rules/invoice-prices.ts";
+import type { CheckedCounter } from "./rules/click-verdicts.ts";
+import { type CheckedPrice, priceDoubts } from "./rules/invoice-prices.ts";
 import {
   a3Rules,
+  type BilledCounter,
   clickKinds,
   invoiceDoubts,
   invoiceKinds,
@@ -289,7 +292,7 @@ const typedCounter = z
     charged: signedClicks.describe("The clicks charged for beyond the included ones.").exactOptional(),
     oldIndex: clicks.exactOptional(),
     newIndex: clicks.exactOptional(),
-  })
+  } satisfies ShapeOf<BilledCounter>)
   .describe("Either the clicks, or both indexes, or all three. For a pool, the sums of its machines.");
 export type TypedCounter = z.output<typeof typedCounter>;
 
@@ -367,7 +370,7 @@ const check = z
             "The same figures without the tolerance for A3 sides and unread hours, if that changes them.",
           ),
         sentence: z.string(),
-      }),
+      } satisfies ShapeWith<keyof CheckedCounter>),
     ),
     prices: z
       .array(
@@ -384,7 +387,7 @@ const check = z
             .describe("Of `amount`, the rent of days that earlier invoices have billed."),
           amount: moneyOut,
           sentence: z.string(),
-        }),
+        } satisfies ShapeWith<keyof CheckedPrice>),
       )
       .describe("The rent and the prices of 1,000 clicks, where the invoice gives them."),
     doubts: z.array(z.enum(invoiceDoubts)),

@@ -4,8 +4,9 @@ import { z } from "zod";
 import { type CallServer, callVoters, readJson, type Voters } from "#boxes/voters/voter-calls.ts";
 import type { Core } from "#core.ts";
 import { isRefusal } from "#domain/refusal.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { waitAtMost } from "#runtime/clock.ts";
-import type { Library, LibraryTrial, PatronVerdict } from "./library-system.ts";
+import type { Library, LibraryTrial, PatronQuestion, PatronVerdict } from "./library-system.ts";
 import { libraryTimeoutMs } from "./sip-connection.ts";
 
 const checkPath = "library-patron";
@@ -19,7 +20,7 @@ const question = z.object({
   barcode: z.string(),
   pin: z.string().exactOptional(),
   isRemembered: z.boolean().exactOptional(),
-});
+} satisfies ShapeOf<PatronQuestion>);
 
 /** The observer counts the failed attempts, as it does for the passwords of a directory. */
 export function serveLibrary(peers: CallServer, library: Library): void {

@@ -1,15 +1,13 @@
 // Builds the PowerShell scripts that redirect a Windows print server's printers to a box, undo that, or
 // report its prints. Pure.
-import { buildTrustCommands, quotePowershell } from "#features/printers/index.ts";
 
-export interface RedirectedPrinter {
-  /** The printer's name on the Windows server. */
-  readonly name: string;
-  /** The printer's port before the redirect. */
-  readonly port: string;
-  /** The name of the queue at the box. */
-  readonly queue: string;
-}
+import type { z } from "zod";
+import { buildTrustCommands, quotePowershell } from "#features/printers/index.ts";
+import type { printServerRoutes } from "./routes/print-servers.ts";
+
+export type RedirectedPrinter = z.input<
+  (typeof printServerRoutes)["POST /api/v1/print-servers/windows/scripts"]["body"]
+>["printers"][number];
 
 interface LpdAddress {
   readonly host: string;

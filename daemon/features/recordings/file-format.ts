@@ -1,6 +1,8 @@
 // The file in which a site records a device: JSON with one answer a line, so that a person can read it through.
 import { z } from "zod";
 import { copierInterfaces } from "#domain/printers/copier.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
+import type { Resolution } from "#ipp-protocol/message.ts";
 import { loggedTrial } from "./trial-log.ts";
 
 const ippScalar = z.union([
@@ -9,7 +11,7 @@ const ippScalar = z.union([
   z.boolean(),
   z.string(),
   z.strictObject({ from: z.number(), to: z.number() }),
-  z.strictObject({ x: z.number(), y: z.number(), units: z.number() }),
+  z.strictObject({ x: z.number(), y: z.number(), units: z.number() } satisfies ShapeOf<Resolution>),
 ]);
 
 /** A value with its tag of RFC 8010. An out-of-band value is null. */

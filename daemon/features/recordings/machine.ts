@@ -5,9 +5,10 @@ import type { Scanner } from "#domain/jobs/scans/scan.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import { toOwnHost } from "#domain/printers/metered-device.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 
 export const machineNames = z
-  .object({ printer: z.string(), copier: z.string(), scanner: z.string() })
+  .object({ printer: z.string(), copier: z.string(), scanner: z.string() } satisfies ShapeOf<Machine>)
   .partial();
 export type MachineNames = z.output<typeof machineNames>;
 

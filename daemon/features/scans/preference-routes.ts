@@ -1,6 +1,8 @@
 // Routes by which people choose what is done with their scans, and connect their cloud folder.
 import { z } from "zod";
+import type { ScanChoices } from "#domain/jobs/scans/scan-preferences.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 
 const preferencesView = z
   .object({
@@ -62,7 +64,7 @@ export const preferenceRoutes = defineRoutes("me", {
       dropsBlankPages: choice,
       turnsPages: choice,
       prefersCloud: choice.describe("Whether the cloud folder replaces the site's default destination."),
-    }),
+    } satisfies ShapeOf<ScanChoices>),
     answer: preferencesView,
   },
   "PUT /api/v1/me/scanning/cloud": {

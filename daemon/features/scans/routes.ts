@@ -2,10 +2,11 @@
 // terminals start scans.
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "#domain/ids.ts";
-import { cutReasons, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
+import { cutReasons, type Scanning, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
 import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
+import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   done,
   email,
@@ -19,7 +20,7 @@ import {
 } from "#http/schemas/shapes.ts";
 import { preferenceRoutes } from "./preference-routes.ts";
 import { scanDoubts } from "./rules/scan-owner.ts";
-import { recognitionStates } from "./rules/scan-recognition.ts";
+import { recognitionStates, type TextLayerFacts } from "./rules/scan-recognition.ts";
 
 const target = z.enum(scanTargets);
 
@@ -63,7 +64,7 @@ const scanningView = z
       .exactOptional()
       .describe("The address at which scanners reach this box by FTP. Absent if FTP is not configured."),
     version,
-  })
+  } satisfies ShapeWith<keyof Scanning>)
   .meta({ id: "Scanning" });
 export type ScanningView = z.output<typeof scanningView>;
 
@@ -89,7 +90,12 @@ const scanView = z
       .exactOptional()
       .describe("How far text recognition is, or why the scan stays as it came."),
     textLayer: z
-      .object({ words: z.int(), droppedPages: z.int(), turnedPages: z.int(), pdfA: z.boolean() })
+      .object({
+        words: z.int(),
+        droppedPages: z.int(),
+        turnedPages: z.int(),
+        pdfA: z.boolean(),
+      } satisfies ShapeOf<TextLayerFacts>)
       .exactOptional(),
     problem: z
       .enum(scanProblems)
@@ -212,7 +218,7 @@ export const routes = defineRoutes("terminals", {
       cloudServers: allowList.describe("Allowed WebDAV servers."),
       recipients: allowList.describe("Allowed mail domains and addresses."),
       version: version.exactOptional(),
-    }),
+    } satisfies ShapeOf<Omit<Scanning, "scanners">>),
     answer: scanningView,
   },
   "PUT /api/v1/scanning/scanners/{scanner}": {

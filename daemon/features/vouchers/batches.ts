@@ -1,15 +1,17 @@
 // Creates batches of vouchers, from new codes or from a file.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import type { CreditOrigin, NewCreditOrigin } from "#domain/money/credit-origin.ts";
+import type { CreditOrigin } from "#domain/money/credit-origin.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { maxVouchersPerCommand, type VoucherBatch } from "#domain/money/voucher.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import type { Call } from "#http/handler.ts";
 import { beginningOf, dayAt } from "#runtime/days.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { deriveVoucherCodes, voucherIndex } from "./code-derivation.ts";
+import type { routes } from "./routes.ts";
 import type { VoucherPlan } from "./voucher-import.ts";
 
 interface NewCard {
@@ -70,13 +72,7 @@ async function addBatch(
   }
 }
 
-interface BatchOptions {
-  readonly title: string;
-  readonly amount: Money;
-  readonly count: number;
-  readonly endsAt?: number;
-  readonly creditAs?: NewCreditOrigin;
-}
+type BatchOptions = Call<(typeof routes)["POST /api/v1/vouchers"]>["body"];
 
 const toCreditField = ({ zone }: Core, origin: CreditOrigin = "taken"): Pick<VoucherBatch, "credit"> =>
   origin === "taken" ? {} : { credit: origin === "offered" ? { origin, zone } : { origin } };

@@ -26,14 +26,14 @@ const intervalSchema = z.object({
   until: countSchema,
   pages: countSchema,
   color: countSchema,
-});
+} satisfies Record<keyof CountedInterval, z.ZodType>);
 const recordSchema = z.object({
   at: countSchema,
   last: z.object({
     unit: z.enum(["impressions", "sheets"]),
     count: countSchema,
     color: countSchema.exactOptional(),
-  }),
+  } satisfies Record<keyof LifeCount, z.ZodType>),
   stretches: z.array(intervalSchema),
   moves: z.array(intervalSchema).exactOptional(),
   watchedSince: countSchema.exactOptional(),

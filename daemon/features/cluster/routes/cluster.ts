@@ -76,7 +76,7 @@ const boxView = z
       .exactOptional()
       .describe("What a thief of this box would have."),
     sentence: z.string(),
-  })
+  } satisfies ShapeOf<ClusterBoxView>)
   .meta({ id: "ClusterBox" }) satisfies z.ZodType<ClusterBoxView>;
 
 const clusterView = z
@@ -109,7 +109,7 @@ const clusterView = z
       } satisfies ShapeOf<Precautions>)
       .exactOptional(),
     boxes: z.array(boxView),
-  })
+  } satisfies ShapeOf<ClusterView>)
   .meta({ id: "Cluster" }) satisfies z.ZodType<ClusterView>;
 
 const restartResponse = z.object({

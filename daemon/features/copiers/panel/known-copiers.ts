@@ -4,14 +4,10 @@ import { isIP, SocketAddress } from "node:net";
 import type { Core } from "#core.ts";
 import type { CopierName } from "#domain/ids.ts";
 import type { Copier } from "#domain/printers/copier.ts";
-import type { CardNotation, PanelOutcome } from "#domain/printers/copier-panel.ts";
 import { Fault } from "#runtime/faults.ts";
+import type { PanelView } from "../routes/panel.ts";
 
-export interface LastRequest {
-  readonly at: number;
-  readonly outcome: PanelOutcome;
-  readonly betterCards?: CardNotation;
-}
+export type LastRequest = NonNullable<PanelView["lastRequest"]>;
 
 /** An address gets this many look-ups at once, and then one in `lookUpMs`: enough for people, slow for a program. */
 export const lookUpBurst = 20;

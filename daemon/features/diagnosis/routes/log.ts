@@ -1,7 +1,9 @@
 // Routes for searching the box's log and for downloading a diagnostics bundle.
 import { z } from "zod";
 import { defineRoutes } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { count, time } from "#http/schemas/shapes.ts";
+import type { LogFileLine } from "#runtime/logs/log-line.ts";
 
 const levels = ["debug", "info", "warn", "error"] as const;
 
@@ -14,7 +16,7 @@ export const logLine = z
     facts: z
       .record(z.string(), z.string())
       .describe("The values that were logged with the message, by name."),
-  })
+  } satisfies ShapeOf<LogFileLine>)
   .meta({ id: "LogLine" });
 export type LogLine = z.output<typeof logLine>;
 

@@ -1,7 +1,8 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
-import { webhookTopics } from "#domain/reports/webhook.ts";
+import { type Delivery, webhookTopics } from "#domain/reports/webhook.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done, time } from "#http/schemas/shapes.ts";
 
 const params = z.object({ hook: z.uuid() });
@@ -20,7 +21,11 @@ const webhook = z
       .exactOptional()
       .describe("Delivery is failing, and all later events are queued."),
     last: z
-      .array(z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() }))
+      .array(
+        z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() } satisfies ShapeOf<
+          Omit<Delivery, "row">
+        >),
+      )
       .describe("The most recent deliveries, newest first."),
   })
   .meta({ id: "Webhook" });

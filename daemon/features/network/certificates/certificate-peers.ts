@@ -5,6 +5,7 @@ import type { ClusterAccess } from "#boxes/engine.ts";
 import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { Core } from "#core.ts";
 import type { BoxId } from "#domain/ids.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import type { AcmeProof } from "./acme.ts";
 import type { Certificates, OtherBoxes } from "./certificate-selection.ts";
 import { cupsPins } from "./cups-computers.ts";
@@ -19,7 +20,7 @@ const acmeProof: z.ZodType<AcmeProof> = z.object({
   name: z.string().max(253),
   token: z.string().max(200),
   answer: z.string().regex(/^[\w.-]{1,400}$/),
-});
+} satisfies ShapeOf<AcmeProof>);
 
 export function reachOtherBoxes(peers: Peers, { box, sharedSettings, log }: Core): OtherBoxes {
   const askAll = <Answer>(ask: (other: BoxId) => Promise<Answer>): Promise<Answer[]> =>

@@ -6,6 +6,7 @@ import type { Duplex, Readable, Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { estimateScanWork } from "#printing/documents/memory-needs.ts";
 import { packagesFolder, productFolder } from "#runtime/installation.ts";
 import { memoryQueue } from "#runtime/memory-queue.ts";
@@ -19,7 +20,12 @@ import {
   scratchFolder,
   startConfined,
 } from "#runtime/sandbox.ts";
-import { maxRecognizedBytes, maxRecognizedPages, recognitionFailures } from "../rules/scan-recognition.ts";
+import {
+  maxRecognizedBytes,
+  maxRecognizedPages,
+  recognitionFailures,
+  type TextLayerFacts,
+} from "../rules/scan-recognition.ts";
 import type {
   JoinTask,
   RecognitionOptions,
@@ -88,7 +94,7 @@ const reportSchema = z.union([
       droppedPages: pageCount,
       turnedPages: pageCount,
       pdfA: z.boolean(),
-    }),
+    } satisfies ShapeOf<TextLayerFacts>),
     scannedPages: pageCount,
     bytes: z.int().min(1),
   }),
