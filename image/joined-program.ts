@@ -54,6 +54,7 @@ export async function bundleProgram(
       helperProgramsPlugin(root, helpers),
       sourcePathsPlugin(root, folder),
       httpWithoutGettersPlugin,
+      commandsTogetherPlugin,
     ];
     const bundle = await rolldown({
       input,
@@ -134,6 +135,24 @@ const httpWithoutGettersPlugin: Plugin = {
       get ? [] : [name],
     );
     return `export const { ${parts.join(", ")} } = process.getBuiltinModule("node:http");`;
+  },
+};
+
+/**
+ * A plugin that bundles all commands as one chunk. A chunk for each noun would cut what the commands share with
+ * the box into fifty more files, which the box would load at every start.
+ */
+const commandsTogetherPlugin: Plugin = {
+  name: "commands-together",
+  transform: (code, file) => {
+    if (!/\/daemon\/cli\/index\.[jt]s$/.test(file)) return undefined;
+    const imports: string[] = [];
+    const rest = code.replaceAll(/await import\(\s*("[^"]+")\s*\)/g, (_, path: string) => {
+      const name = `feature${imports.length}`;
+      imports.push(`import * as ${name} from ${path};`);
+      return name;
+    });
+    return { code: [...imports, rest].join("\n") };
   },
 };
 

@@ -2,77 +2,11 @@
 // Never loaded by `quoin run`.
 
 import yargs from "yargs";
-import { backupCommands, nightlyBackupCommand } from "#features/backup/cli.ts";
-import { clusterCommands } from "#features/cluster/cli.ts";
-import { copierCommands } from "#features/copiers/cli.ts";
-import {
-  debtCommands,
-  grantCommands,
-  ledgerCommands,
-  moneyCommands,
-  payOutCommands,
-  refundCommands,
-  transferCommand,
-} from "#features/credit/cli.ts";
-import { doctorCommand, statusCommand } from "#features/diagnosis/cli.ts";
-import { sourceCommands } from "#features/directories/cli.ts";
-import { apiKeyCommand, approvalCommand, webhookCommand } from "#features/integrations/cli.ts";
-import {
-  delegationCommands,
-  jobCommands,
-  jobFieldCommand,
-  plainPrintingCommand,
-  senderCommands,
-} from "#features/jobs/cli.ts";
-import { leaseCommands } from "#features/leases/cli.ts";
-import { libraryCommand } from "#features/library/cli.ts";
-import { importCommand, schoolYearCommand } from "#features/lists/cli.ts";
-import { meterCommands } from "#features/meters/cli.ts";
-import { certificateCommand, networkCommands } from "#features/network/cli.ts";
-import { mailCommands } from "#features/notifications/cli.ts";
-import { paperVerb } from "#features/papers/cli.ts";
-import { paymentCommands } from "#features/payments/cli.ts";
-import {
-  credentialCommands,
-  guestCommands,
-  slipCommand,
-  unitCommands,
-  userCommands,
-} from "#features/people/cli.ts";
-import { orderCommands } from "#features/print-room/cli.ts";
-import { printServerCommands } from "#features/print-servers/cli.ts";
-import { priceCommands, printerCommands, queueCommands } from "#features/printers/cli.ts";
-import { privacyCommands } from "#features/privacy/cli.ts";
-import { recordCommands } from "#features/recordings/cli.ts";
-import { auditCommand, monthCommand, reportCommand } from "#features/reports/cli.ts";
-import { scanCommands } from "#features/scans/cli.ts";
-import { scimVerb } from "#features/scim/cli.ts";
-import { establishmentCommand, settingsCommand } from "#features/settings/cli.ts";
-import { signInCommands } from "#features/sign-in/cli.ts";
-import {
-  deviceCommands,
-  displayCommand,
-  readerCommands,
-  simCommands,
-  terminalCommands,
-} from "#features/terminals/cli.ts";
-import { tillCommands } from "#features/tills/cli.ts";
-import { stickCommand, updateCommand } from "#features/updates/cli.ts";
-import { voucherCommands } from "#features/vouchers/cli.ts";
-import {
-  budgetCommands,
-  payerCommands,
-  printApprovalCommands,
-  quotaCommands,
-  rightCommands,
-  ruleCommands,
-  trialCommands,
-} from "#features/who-may-what/cli.ts";
 import { type Fault, isFault } from "#runtime/faults.ts";
 import { type Language, languageOf, say } from "#words/index.ts";
 import { faultSentence } from "#words/problems/faults.ts";
 import { BoxUnreachable, ProblemAnswer } from "./client.ts";
-import { command, withVerbs } from "./command.ts";
+import { type Command, command, withVerbs } from "./command.ts";
 import { Context, type ExitCode, type Io, parseLanguageOption } from "./context.ts";
 import { choice, flag, text } from "./options.ts";
 import { declareSyntax, type Runner, withParsing } from "./parsing.ts";
@@ -88,77 +22,91 @@ const globalOptions = {
   language: choice(["fr", "en"], "cli.option.language").with({ type: "string" }),
 };
 
-/** In the order of `--help`. */
-export const commands = [
+/** Loads the commands of each noun, or of several that are declared together. In the order of `--help`. */
+export const nouns: Readonly<Record<string, () => Promise<Command | readonly Command[]>>> = {
   // daemon/main.ts runs a box if `run` is the first word.
-  command("run", { run: () => Promise.reject(usageError("cli.usage.run")) }),
-  userCommands,
-  guestCommands,
-  unitCommands,
-  importCommand,
-  schoolYearCommand,
-  withVerbs(sourceCommands, [scimVerb]),
-  credentialCommands,
-  slipCommand,
-  signInCommands,
-  libraryCommand,
-  withVerbs(privacyCommands, [paperVerb]),
-  delegationCommands,
-  senderCommands,
-  moneyCommands,
-  paymentCommands,
-  refundCommands,
-  payOutCommands,
-  transferCommand,
-  debtCommands,
-  orderCommands,
-  tillCommands,
-  voucherCommands,
-  printerCommands,
-  queueCommands,
-  printServerCommands,
-  priceCommands,
-  grantCommands,
-  quotaCommands,
-  budgetCommands,
-  payerCommands,
-  printApprovalCommands,
-  rightCommands,
-  ruleCommands,
-  trialCommands,
-  jobCommands,
-  terminalCommands,
-  copierCommands,
-  meterCommands,
-  recordCommands,
-  readerCommands,
-  deviceCommands,
-  leaseCommands,
-  scanCommands,
-  displayCommand,
-  apiKeyCommand,
-  webhookCommand,
-  mailCommands,
-  jobFieldCommand,
-  approvalCommand,
-  ledgerCommands,
-  reportCommand,
-  auditCommand,
-  monthCommand,
-  statusCommand,
-  establishmentCommand,
-  settingsCommand,
-  backupCommands,
-  nightlyBackupCommand,
-  updateCommand,
-  stickCommand,
-  certificateCommand,
-  networkCommands,
-  plainPrintingCommand,
-  clusterCommands,
-  doctorCommand,
-  simCommands,
-].flat();
+  run: async () => command("run", { run: () => Promise.reject(usageError("cli.usage.run")) }),
+  user: async () => (await import("#features/people/cli.ts")).userCommands,
+  guest: async () => (await import("#features/people/cli.ts")).guestCommands,
+  "group department activity site": async () => (await import("#features/people/cli.ts")).unitCommands,
+  import: async () => (await import("#features/lists/cli.ts")).importCommand,
+  "school-year": async () => (await import("#features/lists/cli.ts")).schoolYearCommand,
+  sources: async () =>
+    withVerbs((await import("#features/directories/cli.ts")).sourceCommands, [
+      (await import("#features/scim/cli.ts")).scimVerb,
+    ]),
+  "card code pin password": async () => (await import("#features/people/cli.ts")).credentialCommands,
+  slips: async () => (await import("#features/people/cli.ts")).slipCommand,
+  "sign-in sign-out lock recovery-code second-factor": async () =>
+    (await import("#features/sign-in/cli.ts")).signInCommands,
+  library: async () => (await import("#features/library/cli.ts")).libraryCommand,
+  privacy: async () =>
+    withVerbs((await import("#features/privacy/cli.ts")).privacyCommands, [
+      (await import("#features/papers/cli.ts")).paperVerb,
+    ]),
+  delegation: async () => (await import("#features/jobs/cli.ts")).delegationCommands,
+  sender: async () => (await import("#features/jobs/cli.ts")).senderCommands,
+  "topup adjust": async () => (await import("#features/credit/cli.ts")).moneyCommands,
+  payment: async () => (await import("#features/payments/cli.ts")).paymentCommands,
+  refund: async () => (await import("#features/credit/cli.ts")).refundCommands,
+  payout: async () => (await import("#features/credit/cli.ts")).payOutCommands,
+  transfer: async () => (await import("#features/credit/cli.ts")).transferCommand,
+  debt: async () => (await import("#features/credit/cli.ts")).debtCommands,
+  order: async () => (await import("#features/print-room/cli.ts")).orderCommands,
+  till: async () => (await import("#features/tills/cli.ts")).tillCommands,
+  voucher: async () => (await import("#features/vouchers/cli.ts")).voucherCommands,
+  printer: async () => (await import("#features/printers/cli.ts")).printerCommands,
+  queue: async () => (await import("#features/printers/cli.ts")).queueCommands,
+  "print-server": async () => (await import("#features/print-servers/cli.ts")).printServerCommands,
+  price: async () => (await import("#features/printers/cli.ts")).priceCommands,
+  grant: async () => (await import("#features/credit/cli.ts")).grantCommands,
+  quota: async () => (await import("#features/who-may-what/cli.ts")).quotaCommands,
+  budget: async () => (await import("#features/who-may-what/cli.ts")).budgetCommands,
+  payer: async () => (await import("#features/who-may-what/cli.ts")).payerCommands,
+  "print-approval": async () => (await import("#features/who-may-what/cli.ts")).printApprovalCommands,
+  right: async () => (await import("#features/who-may-what/cli.ts")).rightCommands,
+  rule: async () => (await import("#features/who-may-what/cli.ts")).ruleCommands,
+  trial: async () => (await import("#features/who-may-what/cli.ts")).trialCommands,
+  job: async () => (await import("#features/jobs/cli.ts")).jobCommands,
+  terminal: async () => (await import("#features/terminals/cli.ts")).terminalCommands,
+  copier: async () => (await import("#features/copiers/cli.ts")).copierCommands,
+  meter: async () => (await import("#features/meters/cli.ts")).meterCommands,
+  record: async () => (await import("#features/recordings/cli.ts")).recordCommands,
+  reader: async () => (await import("#features/terminals/cli.ts")).readerCommands,
+  device: async () => (await import("#features/terminals/cli.ts")).deviceCommands,
+  lease: async () => (await import("#features/leases/cli.ts")).leaseCommands,
+  scan: async () => (await import("#features/scans/cli.ts")).scanCommands,
+  display: async () => (await import("#features/terminals/cli.ts")).displayCommand,
+  "api-key": async () => (await import("#features/integrations/cli.ts")).apiKeyCommand,
+  webhook: async () => (await import("#features/integrations/cli.ts")).webhookCommand,
+  mail: async () => (await import("#features/notifications/cli.ts")).mailCommands,
+  "job-field": async () => (await import("#features/jobs/cli.ts")).jobFieldCommand,
+  approval: async () => (await import("#features/integrations/cli.ts")).approvalCommand,
+  ledger: async () => (await import("#features/credit/cli.ts")).ledgerCommands,
+  report: async () => (await import("#features/reports/cli.ts")).reportCommand,
+  audit: async () => (await import("#features/reports/cli.ts")).auditCommand,
+  month: async () => (await import("#features/reports/cli.ts")).monthCommand,
+  status: async () => (await import("#features/diagnosis/cli.ts")).statusCommand,
+  establishment: async () => (await import("#features/settings/cli.ts")).establishmentCommand,
+  settings: async () => (await import("#features/settings/cli.ts")).settingsCommand,
+  "backup restore": async () => (await import("#features/backup/cli.ts")).backupCommands,
+  "nightly-backup": async () => (await import("#features/backup/cli.ts")).nightlyBackupCommand,
+  update: async () => (await import("#features/updates/cli.ts")).updateCommand,
+  stick: async () => (await import("#features/updates/cli.ts")).stickCommand,
+  certificate: async () => (await import("#features/network/cli.ts")).certificateCommand,
+  network: async () => (await import("#features/network/cli.ts")).networkCommands,
+  "plain-printing": async () => (await import("#features/jobs/cli.ts")).plainPrintingCommand,
+  cluster: async () => (await import("#features/cluster/cli.ts")).clusterCommands,
+  doctor: async () => (await import("#features/diagnosis/cli.ts")).doctorCommand,
+  sim: async () => (await import("#features/terminals/cli.ts")).simCommands,
+};
+
+/** Loads only the commands of `word` if it is a noun above, which saves a command time, and else all. */
+export async function loadCommands(word = ""): Promise<Command[]> {
+  const all = Object.entries(nouns);
+  const named = all.filter(([names]) => names.split(" ").includes(word));
+  return (await Promise.all((named.length > 0 ? named : all).map(([, load]) => load()))).flat();
+}
 
 export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCode> {
   // Rewrite a negative amount with a decimal comma, because yargs would read "-1,50" as an option.
@@ -189,13 +137,14 @@ function parseBoxAddress(text: string): string {
   return url.href;
 }
 
-function parseAndRun(argv: readonly string[], io: Io, runner: Runner): Promise<unknown> {
+async function parseAndRun(argv: readonly string[], io: Io, runner: Runner): Promise<unknown> {
   const { language } = runner;
+  const verbs = await loadCommands(argv[0]);
   const cli = yargs([...argv])
     .scriptName("quoin")
     .locale(language)
     .usage(say(language, "cli.usage"));
-  return withParsing(declareSyntax(cli, { usage: "quoin", options: globalOptions, verbs: commands }, runner))
+  return withParsing(declareSyntax(cli, { usage: "quoin", options: globalOptions, verbs }, runner))
     .strict()
     .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
     .version(io.version)

@@ -26,9 +26,10 @@ export function withoutExtras(list: string, text: string, names: readonly string
   const file = ts.createSourceFile(list, text, ts.ScriptTarget.Latest, true);
   const nodes = listNodes(file);
   const entries = new Set<ts.Node>(
-    file.statements
-      .filter(ts.isImportDeclaration)
-      .filter(({ moduleSpecifier }) => isImportOfExtra(list, moduleSpecifier.getText().slice(1, -1), names)),
+    nodes
+      .filter(ts.isStringLiteral)
+      .filter(({ parent, text }) => isImport(parent) && isImportOfExtra(list, text, names))
+      .map(findEntry),
   );
   // The loop also visits the entries that it adds, since a deleted statement may declare further names.
   for (const entry of entries)
@@ -36,6 +37,10 @@ export function withoutExtras(list: string, text: string, names: readonly string
       for (const node of nodes) if (ts.isIdentifier(node) && node.text === name) entries.add(findEntry(node));
   return blankOut(text, [...entries]);
 }
+
+const isImport = (node: ts.Node): boolean =>
+  ts.isImportDeclaration(node) ||
+  (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword);
 
 const listNodes = (node: ts.Node): ts.Node[] => [node, ...node.getChildren().flatMap(listNodes)];
 

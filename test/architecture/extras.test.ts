@@ -41,6 +41,7 @@ test("deleting an extra from a list removes its entries of every shape, and no o
     interface Extra extends LeaseRecords {}
     interface Services { jobs: jobs.Service; rent: leases.Service; }
     const started = leases.start();
+    const nouns = { lease: async () => (await import("#features/leases/cli.ts")).leaseCommands, job };
     const all = { ...jobs.handlers, ...withService(leases.handlers), tasks: [started.tasks, jobs.tasks] };`;
   assert.equal(
     withoutExtras("daemon/features.ts", list, ["leases"]).replaceAll(/\s+/g, " ").trim(),
@@ -49,6 +50,7 @@ test("deleting an extra from a list removes its entries of every shape, and no o
       "interface All extends JobRecords {}",
       "interface Extra {}",
       "interface Services { jobs: jobs.Service; }",
+      "const nouns = { job };",
       "const all = { ...jobs.handlers, tasks: [ jobs.tasks] };",
     ].join(" "),
   );

@@ -1,6 +1,7 @@
 // Tests every command group of the command line against a box's socket, including exit codes and JSON output.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { loadCommands, nouns } from "#cli/index.ts";
 import { Fault } from "#runtime/faults.ts";
 import { type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { type CommandResult, runQuoinInProcess } from "./quoin.ts";
@@ -423,4 +424,19 @@ test("status says so when it cannot read the findings", async (t) => {
     throw new Fault("store-unavailable", "planted", { retry: "never" });
   });
   assert.match((await runSuccessfully("status")).stdout, /^\? The list of problems couldn't be read/);
+});
+
+test("each noun is listed under its own name, and loads no command that is declared elsewhere", async () => {
+  for (const names of Object.keys(nouns))
+    for (const name of names.split(" ")) {
+      const loaded = (await loadCommands(name)).map(({ usage }) => usage.split(" ")[0]);
+      assert.equal(loaded.join(" "), names);
+    }
+});
+
+test("a noun's alias runs its commands", async () => {
+  assert.deepEqual(
+    (await runSuccessfully("users list --json")).json,
+    (await runSuccessfully("user list --json")).json,
+  );
 });

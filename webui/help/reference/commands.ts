@@ -2,8 +2,10 @@
 // cannot differ.
 import type { Language } from "#words/index.ts";
 import { type Command, positionalsOf } from "../../../daemon/cli/command.ts";
-import { commands } from "../../../daemon/cli/index.ts";
+import { loadCommands } from "../../../daemon/cli/index.ts";
 import { describeCommand, translateHelp, wordsOf } from "../../../daemon/cli/parsing.ts";
+
+const commands = await loadCommands();
 
 export function commandReference(language: Language): string {
   const sections = commands
