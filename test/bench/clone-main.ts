@@ -76,13 +76,28 @@ function compare(name: string, ours: readonly Cost[], theirs: readonly Cost[]): 
   }
 }
 
-/** Runs from `npm run demo` until the console's page has been fetched. */
+/** Runs from `npm run demo` until the console can be used. */
 async function openFirstPage(folder: string): Promise<Cost> {
   const begun = performance.now();
-  await using demo = await startUntil(/console +(http\S+)/, folder, "npm", "run", "demo");
-  assert.equal((await fetch(demo.found)).status, 200);
+  await using demo = await startUntil(/console +(http.+)/, folder, "npm", "run", "demo");
+  const [address = "", login, password] = demo.found.split(/[ (,)]+/);
+  const load = async (path: string, request?: RequestInit): Promise<Response> => {
+    const response = await fetch(new URL(path, address), request);
+    assert.ok(response.ok, `${path} answers ${response.status} in ${folder}`);
+    return response;
+  };
+  // What a browser does first: it loads the page and its files, signs in, and asks for the box's state.
+  const page = await (await load(address)).text();
+  for (const [, path = ""] of page.matchAll(/ (?:src|href)="([^"]+)"/g)) await (await load(path)).bytes();
+  const session = await load("/api/v1/session", {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ login, password }),
+  });
+  const cookie = session.headers.get("set-cookie")?.split(";")[0] ?? "";
+  await load("/api/v1/status", { headers: { cookie } });
   const cost = { clock: (performance.now() - begun) / 1000, processor: readGroupSeconds(demo.pid) };
-  assert.equal((await fetch(new URL("/help/en/commands", demo.found))).status, 200);
+  await load("/help/en/commands");
   return cost;
 }
 
@@ -105,7 +120,10 @@ async function compareCommands(ours: string, theirs: string): Promise<void> {
 async function run(cwd: string, program: string, ...args: string[]): Promise<Cost> {
   const [begun, spent] = [performance.now(), readStat("self").children];
   const [code] = await once(spawn(program, args, { cwd, env, stdio: "ignore" }), "exit");
-  if (code !== 0) console.error(`${program} ${args.join(" ")} ended with code ${code} in ${cwd}`);
+  if (code !== 0) {
+    console.error(`${program} ${args.join(" ")} ended with code ${code} in ${cwd}`);
+    process.exitCode = 1;
+  }
   return { clock: (performance.now() - begun) / 1000, processor: readStat("self").children - spent };
 }
 
