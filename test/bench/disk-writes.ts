@@ -15,7 +15,7 @@ import {
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 import { measureReleaseToFirstByte } from "./people.ts";
-import { waitUntilProcessIdle } from "./print-job.ts";
+import { waitUntilProcessIdle } from "./print-job/print-job.ts";
 
 const jobs = 40;
 const jobsPerDay = 1_000;

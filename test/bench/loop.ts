@@ -5,7 +5,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { fixture } from "#test/fixtures/make.ts";
 import { type Figure, figureAtMost, maxStallMs } from "./figure.ts";
-import { boxPeer, roomyConfig, sendJobs, waitUntilProcessIdle } from "./print-job.ts";
+import { boxPeer, roomyConfig, sendJobs, waitUntilProcessIdle } from "./print-job/print-job.ts";
 
 const scans = 4;
 const jobs = 2_000;

@@ -21,7 +21,7 @@ import {
 import { waitForEndedJobs } from "#test/e2e/support/hall.ts";
 import { type FakePrinter, startFakePrinter } from "#test/fakes/printer.ts";
 import { type Figure, median } from "./figure.ts";
-import { roomyConfig } from "./print-job.ts";
+import { roomyConfig } from "./print-job/print-job.ts";
 
 const rounds = 3;
 const maxRatio = 1.2;

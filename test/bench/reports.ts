@@ -16,7 +16,7 @@ import {
 } from "#test/e2e/support/box-process.ts";
 import { type Figure, figureAtMost, quantile } from "./figure.ts";
 import { writeLedger } from "./large-ledger.ts";
-import { roomyConfig, waitUntilProcessIdle } from "./print-job.ts";
+import { roomyConfig, waitUntilProcessIdle } from "./print-job/print-job.ts";
 
 const rows = Number(process.env["QUOIN_BENCH_ROWS"] ?? 5_000_000);
 /** Number of users, and so of lines in the report by user. */

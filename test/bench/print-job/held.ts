@@ -8,7 +8,7 @@ import {
   startBoxProcess,
 } from "#test/e2e/support/box-process.ts";
 import { noCupsd, startCupsd } from "#test/fakes/cupsd.ts";
-import type { Figure } from "./figure.ts";
+import type { Figure } from "../figure.ts";
 import {
   boxPeer,
   cupsPeer,

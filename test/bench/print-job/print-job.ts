@@ -12,8 +12,8 @@ import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { systemClock } from "#runtime/clock.ts";
 import type { BoxProcess } from "#test/e2e/support/box-process.ts";
 import type { Cupsd } from "#test/fakes/cupsd.ts";
-import { type Figure, median } from "./figure.ts";
-import { onePagePdf, onePageRaster } from "./one-page.ts";
+import { type Figure, median } from "../figure.ts";
+import { onePagePdf, onePageRaster } from "../one-page.ts";
 
 /** Box settings with high spool limits, because all jobs of a benchmark come from one user. */
 export const roomyConfig =

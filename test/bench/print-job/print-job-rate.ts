@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 import { systemClock } from "#runtime/clock.ts";
 import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { noCupsd, startCupsd } from "#test/fakes/cupsd.ts";
-import type { Figure } from "./figure.ts";
+import type { Figure } from "../figure.ts";
 import {
   boxPeer,
   cupsPeer,
