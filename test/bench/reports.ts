@@ -6,7 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { ReportName } from "#domain/reports/report.ts";
+import { jobReports, type ReportName } from "#domain/reports/report.ts";
 import { dateOf, systemClock } from "#runtime/clock.ts";
 import {
   addPerson,
@@ -24,22 +24,7 @@ const people = 50_000;
 const dayMs = 24 * 60 * 60_000;
 /** Number of lines that the console requests. */
 const shownLines = 1_000;
-const names: readonly ReportName[] = [
-  "departments",
-  "users",
-  "printers",
-  "activities",
-  "groups",
-  "formats",
-  "sources",
-  "comparison",
-  "largest-users",
-  "rarely-used",
-  "savings",
-  "environment",
-  "transactions",
-  "operations",
-];
+const names: readonly ReportName[] = [...jobReports, "transactions", "operations"];
 
 const measureMs = async (act: () => Promise<unknown>): Promise<number> => {
   const start = systemClock.monotonic();

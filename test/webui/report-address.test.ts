@@ -1,9 +1,11 @@
 // Tests the list of the console's reports, and their addresses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { reportNames } from "#domain/reports/report.ts";
+import { jobReports, reportNames } from "#domain/reports/report.ts";
+import { canRegroup, listColumnKeys } from "#features/reports/words/report-shapes.ts";
 import { findNewAddress } from "#webui/admin/moved-pages.ts";
 import { allReports, mayReadReport, reportUrl } from "#webui/admin/reports/report-address.ts";
+import { loadPlainModule } from "./plain-modules.ts";
 
 const listReadable = (...held: string[]) =>
   allReports.filter((name) => mayReadReport(name, (permission) => held.includes(permission)));
@@ -40,4 +42,34 @@ test("the address of a former tab leads to the report that it showed, with its f
     const { pathname, searchParams } = new URL(old, "http://box/admin/reports/");
     assert.equal(findNewAddress(pathname, searchParams), expected, old);
   }
+});
+
+test("a report's page shows every column of its definition, and regroups it where the definition allows", async () => {
+  const { listViews } = await loadPlainModule<{ listViews(name: string): { columns: string[] }[] }>(
+    "admin/reports/views.ts",
+  );
+  for (const name of jobReports) {
+    const shown = listViews(name).flatMap(({ columns }) => columns);
+    // Without views, the table has all columns.
+    if (shown.length > 0)
+      assert.deepEqual(
+        listColumnKeys(name).filter((key) => !shown.includes(key)),
+        [],
+        name,
+      );
+  }
+  const names = [
+    "costs",
+    "departments",
+    "sources",
+    "largest-users",
+    "rarely-used",
+    "environment",
+    "takings",
+  ] as const;
+  assert.deepEqual(
+    names.filter((name) => listViews(name).length === 0),
+    ["rarely-used", "environment", "takings"],
+  );
+  assert.deepEqual(names.filter(canRegroup), ["costs", "environment"]);
 });

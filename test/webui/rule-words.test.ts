@@ -1,6 +1,7 @@
 // Tests how the console words a print rule.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { noteKeyOf } from "#words/printing/rule-note.ts";
 import { loadPlainModule, words as plainWords } from "./plain-modules.ts";
 
 interface RuleWords {
@@ -48,4 +49,12 @@ test("an action and its terms are one chip each, also where a message has bracke
       buildActionClause(words, action).filter((_, n) => n % 2 === 1),
       chips,
     );
+});
+
+test("the note under an action says what copiers do only if they can check the rule's conditions", () => {
+  assert.equal(noteKeyOf({ groups: ["pupils"], pagesOver: 3 }, "black"), "rule.partly.black");
+  for (const when of [{ title: "*cv*" }, { queues: ["staff"] }, { color: true, twoSided: false }])
+    for (const kind of ["black", "approve", "refuse"] as const)
+      assert.equal(noteKeyOf(when, kind), "rule.partly.no-copies");
+  assert.equal(noteKeyOf({ title: "*cv*" }, "redirect"), "rule.partly.redirect");
 });

@@ -6,6 +6,7 @@ import { displayName, type Printer, type Queue } from "../printers/printing.ts";
 import {
   accepts,
   actions,
+  conditions,
   quotaConditions,
   type Rule,
   type RuleAction,
@@ -106,8 +107,8 @@ const covers = (wide: RuleCondition, narrow: RuleCondition): boolean =>
   (Object.keys(wide) as (keyof RuleCondition)[]).every((key) => {
     const [outer, inner] = [wide[key], key === "color" && testsColor(narrow) ? true : narrow[key]];
     if (Array.isArray(outer)) return Array.isArray(inner) && inner.every((name) => accepts(outer, name));
-    if (typeof outer === "number" && typeof inner === "number" && /(Over|Under)$/.test(key))
-      return key.endsWith("Over") ? inner >= outer : inner <= outer;
+    if (typeof outer === "number" && typeof inner === "number" && conditions[key].bound)
+      return conditions[key].bound === "over" ? inner >= outer : inner <= outer;
     return inner !== undefined && JSON.stringify(outer) === JSON.stringify(inner);
   });
 

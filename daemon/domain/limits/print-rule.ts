@@ -15,9 +15,13 @@ import type { QuotaUnit } from "./quota.ts";
 
 /**
  * Where rules run without a real print: at `copiers`, at `code-copiers` (which manage user codes themselves and
- * report only totals), and on the `samples` that show what a person may print.
+ * report only totals), and on the `samples` that show what a person may print. `sample-refusals` concerns only
+ * the rules that refuse a sample: refusing an option that people can change keeps nobody from printing.
  */
-type RuleUse = "copiers" | "code-copiers" | "samples";
+type RuleUse = "copiers" | "code-copiers" | "samples" | "sample-refusals";
+
+/** How the audit shows a condition's value (`daemon/state/fields/field-table.ts`). Yes or no is a `word`. */
+export type ConditionAudit = "name" | "text" | "hidden" | "word" | "number" | "money" | "hours" | "printer";
 
 interface Print {
   readonly job: RuledJob;
@@ -26,47 +30,82 @@ interface Print {
   readonly left: (unit: QuotaUnit) => number;
 }
 
-/**
- * Declares a condition. `level` is its feature level: an older box would ignore it, and apply the rule to every job.
- * `unknownTo` says where it cannot be answered.
- */
+interface Condition<Value> {
+  /** Its feature level: an older box would ignore the condition, and apply the rule to every job. */
+  readonly level: number;
+  /** Where it cannot be answered. A rule that has the condition is skipped there. */
+  readonly unknownTo: readonly RuleUse[];
+  readonly audit: ConditionAudit;
+  readonly matches: (value: Value, print: Print) => boolean;
+  /** Set if the value is a bound, which a figure must be over or under. */
+  readonly bound?: "over" | "under";
+}
+
 const condition = <Value>(
   level: number,
   unknownTo: readonly RuleUse[],
-  matches: (value: Value, print: Print) => boolean,
-) => ({ level, unknownTo, matches });
+  audit: ConditionAudit,
+  matches: Condition<Value>["matches"],
+): Condition<Value> => ({ level, unknownTo, audit, matches });
+
+/** Declares the condition that a figure of the job is over a bound. */
+const over = <Bound extends number>(
+  level: number,
+  unknownTo: readonly RuleUse[],
+  audit: ConditionAudit,
+  measure: (print: Print) => Bound,
+): Condition<Bound> => ({
+  level,
+  unknownTo,
+  audit,
+  bound: "over",
+  matches: (n, print) => measure(print) > n,
+});
+
+/** Before this job, a quota of the user has less left than the bound. Never true without such a quota. */
+const leftUnder = <Bound extends number>(unit: QuotaUnit, audit: ConditionAudit): Condition<Bound> => ({
+  ...condition(3, ["code-copiers"], audit, (n: Bound, { left }) => left(unit) < n),
+  bound: "under",
+});
 
 type Names<Name = string> = readonly Name[];
 
-/** Before this job, a quota of the user has less left than the bound. Never true without such a quota. */
-const leftUnder = <Bound extends number>(unit: QuotaUnit) =>
-  condition(3, ["code-copiers"], (bound: Bound, { left }) => left(unit) < bound);
-
 /** Conditions are tested in this order, so the costly ones come last. */
-const conditions = {
-  groups: condition(2, [], (names: Names, { job }) => sharesName(names, job.groups)),
-  departments: condition(2, [], (names: Names, { job }) => accepts(names, job.department)),
-  logins: condition(2, [], (names: Names, { job }) => accepts(names, job.login)),
-  queues: condition(2, ["copiers"], (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
-  printers: condition(2, [], (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
-  format: condition(2, ["copiers", "samples"], (type: string, { job }) => accepts([type], job.format)),
-  sources: condition(3, ["copiers", "samples"], (ways: Names<JobSource>, { job }) =>
+export const conditions = {
+  groups: condition(2, [], "name", (names: Names, { job }) => sharesName(names, job.groups)),
+  departments: condition(2, [], "name", (names: Names, { job }) => accepts(names, job.department)),
+  logins: condition(2, [], "hidden", (names: Names, { job }) => accepts(names, job.login)),
+  queues: condition(2, ["copiers"], "name", (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
+  printers: condition(2, [], "printer", (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
+  format: condition(2, ["copiers", "samples"], "word", (type: string, { job }) =>
+    accepts([type], job.format),
+  ),
+  sources: condition(3, ["copiers", "samples"], "word", (ways: Names<JobSource>, { job }) =>
     accepts(ways, job.source),
   ),
-  label: condition(3, ["copiers", "samples"], (label: Label, { job }) => label === labelOf(job)),
-  hours: condition(2, ["code-copiers", "samples"], (hours: Hours, { time }) => isWithinHours(hours, time)),
-  twoSided: condition(2, ["copiers"], (is: boolean, { job }) => is === (job.ticket.sides !== "one-sided")),
-  title: condition(2, ["copiers", "samples"], (like: string, { job }) => matchesWildcard(like, job.title)),
-  pagesOver: condition(2, ["code-copiers"], (n: number, { quote }) => quote().impressions > n),
-  colorPagesOver: condition(2, ["code-copiers"], (n: number, { quote }) => quote().impressionsColor > n),
-  costOver: condition(2, ["code-copiers"], (cost: Money, { quote }) => quote().total > cost),
-  color: condition(2, [], (is: boolean, { quote }) => is === quote().impressionsColor > 0),
-  size: condition(2, [], (size: SizeClass, { quote }) =>
+  label: condition(3, ["copiers", "samples"], "word", (label: Label, { job }) => label === labelOf(job)),
+  hours: condition(2, ["code-copiers", "samples"], "hours", (hours: Hours, { time }) =>
+    isWithinHours(hours, time),
+  ),
+  twoSided: condition(
+    2,
+    ["copiers", "sample-refusals"],
+    "word",
+    (is: boolean, { job }) => is === (job.ticket.sides !== "one-sided"),
+  ),
+  title: condition(2, ["copiers", "samples"], "text", (like: string, { job }) =>
+    matchesWildcard(like, job.title),
+  ),
+  pagesOver: over(2, ["code-copiers"], "number", ({ quote }) => quote().impressions),
+  colorPagesOver: over(2, ["code-copiers"], "number", ({ quote }) => quote().impressionsColor),
+  costOver: over(2, ["code-copiers"], "money", ({ quote }) => quote().total),
+  color: condition(2, [], "word", (is: boolean, { quote }) => is === quote().impressionsColor > 0),
+  size: condition(2, ["sample-refusals"], "word", (size: SizeClass, { quote }) =>
     quote().lines.some((line) => line.size === size && line.impressions > 0),
   ),
-  pagesLeftUnder: leftUnder("pages"),
-  colorPagesLeftUnder: leftUnder("color"),
-  amountLeftUnder: leftUnder<Money>("amount"),
+  pagesLeftUnder: leftUnder("pages", "number"),
+  colorPagesLeftUnder: leftUnder("color", "number"),
+  amountLeftUnder: leftUnder<Money>("amount", "money"),
 };
 
 type Conditions = typeof conditions;
@@ -78,7 +117,7 @@ type ConditionValues = { readonly [Name in ConditionName]: Parameters<Conditions
 /** A rule's condition. All fields that are present must match. */
 export type RuleCondition = Partial<ConditionValues>;
 
-export const isKnownTo = (use: RuleUse, when: RuleCondition): boolean =>
+export const isKnownTo = (use: RuleUse, when: { readonly [Name in ConditionName]?: unknown }): boolean =>
   conditionNames.every((name) => when[name] === undefined || !conditions[name].unknownTo.includes(use));
 
 /** The conditions on what is left of a quota, each with the quota's unit. */

@@ -1,8 +1,14 @@
 // Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
 import { defined } from "../defined.ts";
 import type { PrinterName, UserId } from "../ids.ts";
-import { type PriceProfile, pricesFor, quoteDocument } from "../jobs/charges/price.ts";
-import { type PackedFacts, packCounts, plainTicket, type Ticket } from "../jobs/document.ts";
+import {
+  type PriceProfile,
+  pricesFor,
+  type Quote,
+  quoteDocument,
+  quotePrintedPart,
+} from "../jobs/charges/price.ts";
+import { type PackedFacts, packCounts, plainTicket, type Ticket, tallyOfCopy } from "../jobs/document.ts";
 import type { JobReport, JobRow } from "../money/ledger.ts";
 import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
 import { toLocalTime } from "./opening-hours.ts";
@@ -94,8 +100,7 @@ export function tryRule(
       continue;
     examined++;
     const job = toRuledJob(row, printer, report);
-    const pricedBy = (by: PriceProfile) => (ticket: Ticket) =>
-      quoteDocument(job.facts, ticket, pricesFor(by, row.at, job.groups));
+    const pricedBy = (by: PriceProfile) => (ticket: Ticket) => quoteRow(row, job, ticket, by);
     const at = { priced: pricedBy(profile), can: () => true };
     const outcome = runRules(
       [report.source ? rule : { ...rule, when: anySource }],
@@ -148,4 +153,19 @@ function toRuledJob(
     ticket: twoSided > 0 ? withDuplex(plainTicket) : plainTicket,
     ...defined({ login: row.login, department, format, source }),
   };
+}
+
+/**
+ * Prices a rebuilt job. It is a single copy, and so may fit on fewer sheets than the real copies, each of which
+ * began a new one. The row's own sheets therefore count, unless a rule has changed the sides.
+ */
+function quoteRow({ at, sheets }: JobRow, job: RuledJob, ticket: Ticket, profile: PriceProfile): Quote {
+  const prices = pricesFor(profile, at, job.groups);
+  return ticket.sides === job.ticket.sides
+    ? quotePrintedPart(job.facts, ticket, prices, {
+        sides: tallyOfCopy(job.facts, ticket),
+        sheets,
+        finished: 1,
+      })
+    : quoteDocument(job.facts, ticket, prices);
 }

@@ -12,7 +12,7 @@ import type { ZoneFinding } from "#features/network/index.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { dayAt } from "#runtime/days.ts";
 import { type Addresses, printAddress } from "#runtime/network/addresses.ts";
-import { type PrinterSwitch, pickSwitches } from "#state/fields/printer-settings.ts";
+import { type PlainSetting, pickPlainSettings } from "#state/fields/printer-settings.ts";
 import { fill, type Language } from "#words/index.ts";
 import { nameModel } from "#words/printing/printer-model.ts";
 import { listCurrentAlerts } from "./printer-alerts.ts";
@@ -39,18 +39,14 @@ const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "key
 
 /** Shows the optional settings, without their secrets. */
 function buildSettingsView(printer: Printer): Partial<PrinterView> {
-  const { title, place, comment, site, groups, open, snmp, accounting } = printer;
+  const { groups, open, snmp, accounting } = printer;
   const values = {
-    title,
-    place,
-    comment,
-    site,
     groups: groups && [...groups],
     hours: open?.hours.map(({ days, ...hours }) => ({ ...hours, ...(days ? { days: [...days] } : {}) })),
     snmp: snmp && omitSnmpKeys(snmp),
     accounting: accounting && { make: accounting.make, ...defined({ payers: accounting.payers }) },
-  } satisfies Record<Exclude<ApiSetting, PrinterSwitch | "uri" | "price">, unknown>;
-  return { ...defined(values), ...pickSwitches(printer) };
+  } satisfies Record<Exclude<ApiSetting, PlainSetting>, unknown>;
+  return { ...pickPlainSettings(printer), ...defined(values) };
 }
 
 export function buildPrinterView(

@@ -2,7 +2,7 @@
 import type { GroupRights, Tick } from "#domain/limits/access-right.ts";
 import type { Budget } from "#domain/limits/budget.ts";
 import { toHoursText } from "#domain/limits/opening-hours.ts";
-import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import { type ConditionAudit, conditions, type Rule, type RuleBook } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf, type OwnedPayerSetting } from "#domain/limits/purse.ts";
 import type { Quota } from "#domain/limits/quota.ts";
 import { type FieldTable, within } from "./field-table.ts";
@@ -83,6 +83,15 @@ export const rightsFields = {
   isOnlyNever: "internal",
 } as const satisfies FieldTable<GroupRights>;
 
+const readWord = (value: unknown) => (typeof value === "boolean" ? toWord(value) : value);
+
+const conditionFields = Object.fromEntries(
+  Object.entries(conditions).map(([name, { audit }]): [string, object] => [
+    name,
+    { audit, label: `rule.field.${name}`, read: audit === "word" ? readWord : undefined },
+  ]),
+) as { readonly [Name in keyof typeof conditions]: { audit: ConditionAudit; label: `rule.field.${Name}` } };
+
 const ruleFields = {
   id: "internal",
   title: { audit: "text", label: "rule.title" },
@@ -90,25 +99,15 @@ const ruleFields = {
   when: {
     label: "rule.head.when",
     fields: {
-      groups: { audit: "name", label: "rule.field.groups" },
-      departments: { audit: "name", label: "rule.field.departments" },
-      logins: { audit: "hidden", label: "rule.field.logins" },
-      queues: { audit: "name", label: "rule.field.queues" },
-      printers: { audit: "printer", label: "rule.field.printers" },
-      pagesOver: { audit: "number", label: "rule.field.pagesOver" },
-      colorPagesOver: { audit: "number", label: "rule.field.colorPagesOver" },
-      costOver: { audit: "money", label: "rule.field.costOver" },
+      ...conditionFields,
+      // These have a label or a wording of their own.
       color: { audit: "word", label: "admin.price.colored", read: toWord },
       twoSided: { audit: "word", label: "admin.price.duplex", read: toWord },
       size: { audit: "word", words: "price.size", label: "rule.field.size" },
       format: { audit: "word", words: "report.format", label: "rule.field.format" },
-      title: { audit: "text", label: "rule.field.title" },
       hours: { audit: "hours", label: "rule.field.hours", read: toHoursText },
       sources: { audit: "word", words: "report.source", label: "rule.field.sources" },
       label: { audit: "word", label: "audit.field.confidential", read: (label) => toWord(label !== "none") },
-      pagesLeftUnder: { audit: "number", label: "rule.field.pagesLeftUnder" },
-      colorPagesLeftUnder: { audit: "number", label: "rule.field.colorPagesLeftUnder" },
-      amountLeftUnder: { audit: "money", label: "rule.field.amountLeftUnder" },
     },
   },
   action: {

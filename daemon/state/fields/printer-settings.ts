@@ -39,8 +39,23 @@ export function levelOfSettings(change: PrinterChange): number {
   return Math.max(...printerSettings.map((field) => (field in stored ? printerFields[field].level : 1)));
 }
 
-/** Picks the switches that are on. */
-export const pickSwitches = (printer: Printer): { [Field in PrinterSwitch]?: true } =>
+/** The settings that are a switch, a text or a number. */
+export type PlainSetting = {
+  [Field in PrinterSetting]: NonNullable<Printer[Field]> extends boolean | string | number ? Field : never;
+}[PrinterSetting];
+
+/** Picks the texts and numbers, and the switches that are on. */
+export const pickPlainSettings = (
+  printer: Printer,
+): { [Field in PlainSetting]?: Exclude<Printer[Field], false | undefined> } =>
   Object.fromEntries(
-    printerSettings.filter((field) => printer[field] === true).map((field) => [field, true]),
+    printerSettings.flatMap((field) => {
+      const value = printer[field];
+      return value === undefined || value === false || typeof value === "object" ? [] : [[field, value]];
+    }),
   );
+
+/** The settings in which printers may differ and still be checked together for a release. */
+export const uncomparedSettings: readonly string[] = printerSettings.filter(
+  (field) => printerFields[field].decidesRelease !== true,
+);

@@ -5,10 +5,19 @@ import type { Printer, Queue, Terminal } from "#domain/printers/printing.ts";
 import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
 import { type FieldRule, type FieldTable, title } from "./field-table.ts";
 
-/** Each setting also names the feature `level` that it needs, since an older box would drop or ignore it. */
+interface SettingFacts {
+  /** The feature level that the setting needs, since an older box would drop or ignore it. */
+  readonly level: number;
+  /**
+   * Whether the setting can change a job's price, or whether it may print. A job is checked once for all printers
+   * that agree in such settings. `indirectly`: `alike-printers.ts` compares its effect instead of its value.
+   */
+  readonly decidesRelease: boolean | "indirectly";
+}
+
 type PrinterTable = {
   readonly [Field in keyof Printer]-?: FieldRule<NonNullable<Printer[Field]>, Printer> &
-    (string | { readonly level: number });
+    (string | SettingFacts);
 };
 
 /** Every field that is not `internal` is a setting: `set-printer` takes it, and an undo restores it. */
@@ -17,18 +26,20 @@ export const printerFields = {
   // A printer that is no device has a driver's name for an address.
   uri: {
     level: 1,
+    decidesRelease: "indirectly",
     audit: "text",
     label: "admin.printer.uri",
     read: (uri: string) => (/^(?:simulated|counted):/.test(uri) ? undefined : uri),
   },
-  price: { level: 1, audit: "price", storedAs: "price" },
-  title: { level: 1, ...title },
-  place: { level: 4, audit: "text", label: "devices.place" },
-  comment: { level: 1, audit: "text", label: "admin.printer.comment" },
-  site: { level: 2, audit: "name", storedAs: "site" },
-  groups: { level: 2, audit: "name", storedAs: "groups" },
+  price: { level: 1, decidesRelease: true, audit: "price", storedAs: "price" },
+  title: { level: 1, decidesRelease: false, ...title },
+  place: { level: 4, decidesRelease: false, audit: "text", label: "devices.place" },
+  comment: { level: 1, decidesRelease: false, audit: "text", label: "admin.printer.comment" },
+  site: { level: 2, decidesRelease: "indirectly", audit: "name", storedAs: "site" },
+  groups: { level: 2, decidesRelease: "indirectly", audit: "name", storedAs: "groups" },
   open: {
     level: 2,
+    decidesRelease: true,
     fields: {
       hours: {
         audit: "hours",
@@ -38,11 +49,12 @@ export const printerFields = {
       zone: "internal",
     },
   },
-  cleared: { level: 2, audit: "switch", storedAs: "cleared" },
-  pinNeeded: { level: 2, audit: "switch", storedAs: "pinNeeded" },
-  outOfService: { level: 5, audit: "switch", storedAs: "outOfService" },
+  cleared: { level: 2, decidesRelease: true, audit: "switch", storedAs: "cleared" },
+  pinNeeded: { level: 2, decidesRelease: true, audit: "switch", storedAs: "pinNeeded" },
+  outOfService: { level: 5, decidesRelease: true, audit: "switch", storedAs: "outOfService" },
   snmp: {
     level: 1,
+    decidesRelease: false,
     label: "admin.printer.snmp",
     fields: {
       user: { audit: "text", label: "admin.printer.snmp.user" },
@@ -53,6 +65,7 @@ export const printerFields = {
   },
   accounting: {
     level: 3,
+    decidesRelease: false,
     fields: {
       make: { audit: "word", words: "panel.make", label: "printer.accounting" },
       payers: { audit: "switch", label: "printer.accounting.payers" },

@@ -14,6 +14,7 @@ import type { Rule } from "#domain/limits/print-rule.ts";
 import { displayName, type Printer } from "#domain/printers/printing.ts";
 import type { Refusal, RefusalCode } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { uncomparedSettings } from "../fields/printer-settings.ts";
 import { readRightsOf } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { groupsOf } from "../people/groups.ts";
@@ -25,15 +26,14 @@ import type { StateReader } from "../storage/reader.ts";
 /** With up to this many printers, deciding at each costs less than comparing them. */
 const maxUncompared = 3;
 
-/**
- * Returns a text that is equal for printers with the same equipment. A new field of `Printer` counts as a
- * difference unless it is excluded here.
- */
+/** An `internal` field of a printer counts as a difference unless it is listed here. */
+const uncompared = new Set([...uncomparedSettings, "name", "version", "evidence", "identity"]);
+
+/** Returns a text that is equal for printers with the same equipment. */
 function describeEquipment(printer: Printer): string {
-  const { name, uri, title, comment, version, site, groups, snmp, accounting, evidence, identity, ...rest } =
-    printer;
+  const compared = Object.fromEntries(Object.entries(printer).filter(([field]) => !uncompared.has(field)));
   const capabilities = printer.capabilities && { ...printer.capabilities, askedAt: 0 };
-  return JSON.stringify({ ...rest, capabilities, scheme: uri.split(":", 1) });
+  return JSON.stringify({ ...compared, capabilities, scheme: printer.uri.split(":", 1) });
 }
 
 const descriptions = new WeakMap<Printer, string>();

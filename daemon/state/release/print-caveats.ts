@@ -17,6 +17,7 @@ interface People {
 
 /** The narrowest comes first. */
 const namingConditions = ["logins", "departments", "groups"] as const;
+/** The samples cover every answer to these. Any other condition, also a new one, gets a caveat. */
 const sampledConditions = new Set<string>([...namingConditions, "printers", "color"]);
 const anybody = "";
 

@@ -66,9 +66,7 @@ const readUsualQueues = deriveFrom("/q/queue/", (queues) => {
 
 /** A rule that refuses one-sided pages, or one size, keeps nobody from printing. */
 const appliesToSamples = ({ off, when, action }: Rule): boolean =>
-  !off &&
-  isKnownTo("samples", when) &&
-  (action.do !== "refuse" || (when.twoSided ?? when.size) === undefined);
+  !off && isKnownTo("samples", when) && (action.do !== "refuse" || isKnownTo("sample-refusals", when));
 
 const hasColor = ({ capabilities }: Printer): boolean => !capabilities || mayPrintColor(capabilities);
 

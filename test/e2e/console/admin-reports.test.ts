@@ -2,6 +2,7 @@
 // LibreOffice can sum.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { reportNames } from "#domain/reports/report.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { startSmtpServer } from "#test/fakes/mail/smtp-server.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
@@ -35,7 +36,8 @@ test("a department's print appears in the report for its own period only", {
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin");
   await page.getByRole("link", { name: "Rapports", exact: true }).click();
   await page.getByRole("link", { name: /^Économies/ }).waitFor();
-  assert.equal(await page.getByRole("main").getByRole("listitem").count(), 22, "19 reports and 3 logs");
+  const listed = await page.getByRole("main").getByRole("listitem").count();
+  assert.equal(listed, reportNames.length + 3, "every report, and 3 logs");
   await picture("admin-report-list");
   await accessible();
   await page.getByRole("link", { name: /^Coût des impressions/ }).click();

@@ -124,7 +124,7 @@ test("a job whose title contains the word set in an approval rule waits at the t
   await form.getByLabel("Nom", { exact: true }).fill("affiche");
   await chooseAction(form, "Demander un accord");
   await form.getByRole("button", { name: "responsable de la classe" }).waitFor();
-  await form.getByText("Au copieur, ces copies sont refusées.").waitFor();
+  await form.getByText("Les copieurs ignorent cette règle").waitFor();
   await picture("admin-rule-approval");
   await addRule(form);
   const [rule] = await until("the rule", async () => {

@@ -2,6 +2,7 @@
 import { Anchor, Button, Menu, NumberInput, Pill, Popover, Stack } from "@mantine/core";
 import { IconChevronDown, IconFilter2 } from "@tabler/icons-react";
 import type { ReportName, ReportView } from "#features/reports/routes/reports.ts";
+import { canRegroup } from "#features/reports/words/report-shapes.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
@@ -18,7 +19,7 @@ export function RowChooser({ name, report }: { readonly name: ReportName; readon
   const { say } = useWords();
   const { put } = useAddressParams();
   const head = report.columns[0]?.head;
-  if (!answers(name, "cost") && !answers(name, "saved")) return head;
+  if (!canRegroup(name)) return head;
   return (
     <Menu position="bottom-start" shadow="md">
       <Menu.Target>

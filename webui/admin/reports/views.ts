@@ -1,6 +1,7 @@
 // Which of a report's columns its table shows together. Files have them all.
 import type { Measures, ReportView } from "#features/reports/routes/reports.ts";
-import { answers, type ReportName } from "./report-address.ts";
+import { listColumnKeys } from "#features/reports/words/report-shapes.ts";
+import type { ReportName } from "./report-address.ts";
 
 export interface TableView {
   readonly name: keyof Measures | "payers";
@@ -70,7 +71,10 @@ const volumeViews: readonly TableView[] = [
 export function listViews(name: ReportName): readonly TableView[] {
   if (name === "costs") return costViews;
   if (name === "savings") return savingViews;
-  return name !== "rarely-used" && (answers(name, "who") || answers(name, "where")) ? volumeViews : [];
+  // The views of volume must hide no column of the report, and need these two for their order and their bars.
+  const keys = listColumnKeys(name);
+  const fits = keys.every((key) => volumeViews.some(({ columns }) => columns.includes(key)));
+  return fits && keys.includes("total") && keys.includes("of-total") ? volumeViews : [];
 }
 
 /** The volume by department has no column of money while people alone pay. */

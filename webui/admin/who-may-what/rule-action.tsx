@@ -8,6 +8,7 @@ import { Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { defined } from "#words/defined.ts";
 import { fill, isKey } from "#words/index.ts";
+import { noteKeyOf } from "#words/printing/rule-note.ts";
 import { CountInput } from "../parts/inputs/count-input.tsx";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { RadioField } from "../parts/inputs/radio-field.tsx";
@@ -42,7 +43,7 @@ export function lacksTerms(action: Action): boolean {
   return "approver" in action && "name" in action.approver && action.approver.name.trim() === "";
 }
 
-export function RuleAction({ value: action, change }: Bound<Action>) {
+export function RuleAction({ value: action, change, when }: Bound<Action> & Pick<Rule, "when">) {
   const words = useRuleWords();
   const { say } = words;
   const open = useContext(OpenChipContext).change;
@@ -52,7 +53,7 @@ export function RuleAction({ value: action, change }: Bound<Action>) {
     change(chosen);
     if (lacksTerms(chosen)) open("terms");
   };
-  const partly = `rule.partly.${action.do}`;
+  const partly = noteKeyOf(when, action.do);
   return (
     <li className={classes.action}>
       <span>{say("rule.lead.then")}</span>

@@ -141,7 +141,7 @@ function RuleForm({ value: rule, change, book, from, close }: FormProps) {
     <Form action={save} isReady={isComplete(rule)} className={classes.form}>
       <ol className={classes.sentence}>
         <RuleConditions value={rule.when} change={(when) => change({ ...rule, when })} />
-        <RuleAction value={rule.action} change={(action) => change({ ...rule, action })} />
+        <RuleAction when={rule.when} value={rule.action} change={(action) => change({ ...rule, action })} />
       </ol>
       {isComplete(rule) && <RuleTrial rule={untitled} />}
       <FormFoot

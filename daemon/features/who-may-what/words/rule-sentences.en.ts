@@ -73,6 +73,7 @@ export const ruleSentences = {
   "rule.partly.approve": "A copier can't wait: such copies are refused.",
   "rule.partly.ask": "Copiers, and queues that only count, ask nothing.",
   "rule.partly.black": "At a copier, colour copies are refused.",
+  "rule.partly.no-copies": "Copiers skip this rule: they can't check all its conditions.",
   "rule.partly.two-sided": "Copies don't change, nor do prints at one-sided printers.",
   "rule.partly.confidential": "Only printers that print confidential documents will take it.",
   "rule.partly.watermark": "Copies aren't stamped. A document that can't be stamped is refused.",

@@ -76,6 +76,7 @@ export const ruleSentences: Translation<typeof english> = {
   "rule.partly.approve": "Au copieur, ces copies sont refusées.",
   "rule.partly.ask": "Les copieurs et les files de simple comptage ne demandent rien.",
   "rule.partly.black": "Au copieur, les copies en couleur sont refusées.",
+  "rule.partly.no-copies": "Les copieurs ignorent cette règle : une de ses conditions leur échappe.",
   "rule.partly.two-sided": "Sans effet sur les copies, ni aux imprimantes sans recto verso.",
   "rule.partly.confidential": "Seules les imprimantes des documents confidentiels l'accepteront.",
   "rule.partly.watermark": "Les copies ne sont pas marquées. Un document impossible à marquer est refusé.",

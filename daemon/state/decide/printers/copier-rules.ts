@@ -50,7 +50,10 @@ export interface CopyVerdict {
 export const isForCopies = ({ when, action }: Rule): boolean =>
   actions[action.do].atCopiers && isKnownTo("copiers", when);
 
-/** Older boxes book a run in pieces, so its price cannot depend on its length. */
+/**
+ * Older boxes book a run in pieces, so its price cannot depend on its length. A new condition need not be
+ * listed: its feature level already rules out those boxes.
+ */
 const isPriceOfCopies = (view: KeyReader, { when }: Rule): boolean =>
   hasLevel(
     view,

@@ -6,6 +6,7 @@ import { BooksFile } from "#books/ledger-database.ts";
 import { runRuleTrial } from "#books/reports/rule-trial.ts";
 import type { PriceName, PrinterName } from "#domain/ids.ts";
 import type { RuleAction, RuleCondition } from "#domain/limits/print-rule.ts";
+import { tryRule } from "#domain/limits/rule-trial.ts";
 import type { JobReport, JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 
@@ -114,4 +115,15 @@ test("simulating a suggestion counts only the prints that would cost less at the
   const countFor = (printer: string) =>
     runTrial({}, { do: "suggest", printer: printer as PrinterName }).touched;
   assert.deepEqual([countFor("copier"), countFor("unpriced")], [3, 0]);
+});
+
+test("a simulated rule sees the sheets that were printed, also for two-sided copies of an odd length", () => {
+  // Ten copies of three pages: 30 sides at 0.05, and 20 sheets at 0.01.
+  const copies = { ...row(1, { title: "Handout", mono: 30, more: { twoSided: 10 } }), sheets: 20 };
+  const withPaper = { ["hall" as PrinterName]: { ...pricesOf("hall", 500, 2_000), sheet: money(100) } };
+  const countOver = (cost: number) => {
+    const rule = { id: "r", when: { costOver: money(cost) }, action: { do: "refuse" } } as const;
+    return tryRule({ rule, zone: "UTC", prices: withPaper }, [copies]).touched;
+  };
+  assert.deepEqual([countOver(16_999), countOver(17_000)], [1, 0]);
 });

@@ -136,14 +136,14 @@ test("a job checked once for a set of identical printers gets the same result as
     assert.ok(seen.has(code), code);
 });
 
-test("pricing a job takes no more work for 200 identical printers than for 20", () => {
+test("pricing a job takes no more work for 200 printers than for 20, if only their rooms and notes differ", () => {
   const countPricings = (printerCount: number): number => {
     const world = createSchool(money(90_000));
     const job = sendJob(world, 2, 0);
     const printers = addPrinters(
       world,
       job,
-      Array.from({ length: printerCount }, () => ({})),
+      Array.from({ length: printerCount }, (_, n) => ({ place: `Room ${n}`, comment: `Contract ${n}` })),
     );
     let pricings = 0;
     const state = toReader(world, (key) => void (pricings += Number(key.startsWith("/q/price/"))));
