@@ -23,7 +23,7 @@ export const usualDescriptions: ReadonlyMap<string, string> = new Map(
     refusedInAll: "The number of refused rows, including those that are not listed.",
     repriced: "The price has changed since it was shown.",
     reservation: "The id under which a print's price is reserved and then charged.",
-    runsOn: "Sheets that still come out after the copier is locked.",
+    runsOn: "Pages that the deposit covers, for the sheets that follow the lock.",
     sentence: "A message for people, in the caller's language.",
     span: "The period.",
     spendable: "What can be spent now.",

@@ -6,6 +6,7 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
 import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -207,8 +208,10 @@ export class EffectRunner {
       if (amount !== undefined) return isRefusal(amount) ? amount : { name: "voucher", id, code, amount };
       const user = await service.signInByCode(code, terminal.name);
       if (isRefusal(user)) return user;
-      const paid = await walkUp?.redeem(user.id, Object.keys(vouchers));
-      return isRefusal(paid) ? paid : { ...toKnownInput(id, user), ...defined({ paid }) };
+      if (!walkUp) return toKnownInput(id, user);
+      const earlier = walkUp.sumUnreturned(user);
+      const paid = await walkUp.redeem(user.id, Object.keys(vouchers));
+      return isRefusal(paid) ? paid : { ...toKnownInput(id, user), paid: money(earlier + paid) };
     };
     this.#request(id, check, (_id, input) => input);
   }

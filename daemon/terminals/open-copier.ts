@@ -21,7 +21,7 @@ export const isProlongedByDevices = ({ name, visit }: SignedInState): boolean =>
 /** Says whether the coin slot is open for the person who is signed in. */
 export function takesCoins(state: State): boolean {
   if (state.name === "countdown") return isProlongedByDevices(state.under);
-  if (!isSignedIn(state) || state.visit.sealed) return false;
+  if (!isSignedIn(state) || state.visit.sealed || state.name === "change") return false;
   // If nothing was printed, credit may be what is missing.
   if (state.name === "result") return !state.run.ended.some((outcome) => "settled" in outcome);
   return !("run" in state);

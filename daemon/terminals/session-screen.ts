@@ -27,6 +27,7 @@ import type {
   TerminalSession,
 } from "./states-and-timeouts.ts";
 import { isSaleCovered } from "./transitions/card-sale-transitions.ts";
+import { busyStates } from "./transitions/coin-transitions.ts";
 import { choicesPage } from "./transitions/finishing-transitions.ts";
 import { findCopyPayer, payerQuestionView, sharedPayerOf } from "./transitions/payer-transitions.ts";
 import { pageCountOf } from "./transitions/print-option-transitions.ts";
@@ -122,7 +123,9 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
   const { visit } = state;
   const row = "job" in state ? rowOf(visit, state.job) : undefined;
   const order = isOrdering(state) ? orderView(session, visit, rowsToPrint(state), now) : undefined;
-  const header = { ...headerOf(visit, row ? [row] : chosenRows(visit)), ...defined({ order }) };
+  const coins =
+    visit.coins && busyStates.has(state.name) ? { ...visit.coins, returnable: false } : visit.coins;
+  const header = { ...headerOf(visit, row ? [row] : chosenRows(visit)), ...defined({ order, coins }) };
   switch (state.name) {
     case "opening":
       return { state: "opening", ...header };
@@ -330,7 +333,6 @@ function headerOf(visit: UserSession, rows: readonly Row[]): Header {
       credit: shown && creditOf(shown),
       usable,
       debt: own?.debt || undefined,
-      coins: visit.coins,
       cards: visit.cards,
     }),
     ...defined({

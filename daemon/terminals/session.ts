@@ -49,7 +49,7 @@ import {
 } from "./states-and-timeouts.ts";
 import { payingMoves } from "./transitions/bank-card-transitions.ts";
 import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./transitions/card-sale-transitions.ts";
-import { changeMoves, signOutInactive } from "./transitions/coin-change-transitions.ts";
+import { changeMoves, signOutWithChange } from "./transitions/coin-change-transitions.ts";
 import { applyCoinInput, isCoinInput } from "./transitions/coin-transitions.ts";
 import { copyMoves } from "./transitions/copier-transitions.ts";
 import { optionMoves } from "./transitions/finishing-transitions.ts";
@@ -221,13 +221,14 @@ function applyTimeout(turn: Transition, before: State, next: State): State {
     if (!isSignedIn(next)) return next;
     if (turn.now < before.until) return { ...before, under: next };
     if (next.name === "copying") return stopCopying(turn, next);
-    return isSale(next) ? cancelSale(turn, next) : signOutInactive(turn, next);
+    return isSale(next) ? cancelSale(turn, next) : signOutWithChange(turn, next);
   }
   if (!isSignedIn(next)) return next;
   const at = inactivityDeadline(next);
   if (at === undefined || turn.now < at) return next;
-  return next.name === "result" || (isSale(next) && next.sold)
-    ? signOutInactive(turn, next)
+  if (isSale(next) && next.sold) return turn.leave(next);
+  return next.name === "result"
+    ? signOutWithChange(turn, next)
     : { name: "countdown", under: next, until: at + countdownMsFor(next.visit) };
 }
 

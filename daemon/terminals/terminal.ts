@@ -4,9 +4,11 @@
 import type { CutOff } from "#domain/boxes/offline-status.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName, UserId } from "#domain/ids.ts";
+import { finishAtOnce } from "#domain/long-work.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { sumBy } from "#domain/sum.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
@@ -23,6 +25,7 @@ import {
 } from "./states-and-timeouts.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 import type { Touch } from "./touch.ts";
+import { listRunsOf } from "./transitions/coin-change-transitions.ts";
 import type { WalkUpService } from "./walk-up/walk-up-interface.ts";
 import { interpretKey, withWaysToPay } from "./walk-up/walk-up-screen.ts";
 import { isSigningIn } from "./walk-up/walk-up-transitions.ts";
@@ -81,6 +84,9 @@ export const pageMs = 2_500;
 /** Changes are debounced for this long, because they often come in bursts, such as from a run of jobs. */
 const debounceMs = 100;
 
+/** How long change waits for a printer to confirm a stop. A later refund stays credit. */
+const refundWaitMs = 30_000;
+
 /** States in which money just paid by bank card might still be spent on prints or copies. */
 const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
   "releasing",
@@ -90,6 +96,7 @@ const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
   "countdown",
   "copying",
   "receipt",
+  "change",
 ] as const);
 
 /** Creates a terminal, which runs the session's state machine with its timer, its effects and its screen. */
@@ -396,13 +403,38 @@ class TerminalShell implements TerminalHandle {
     const slot = this.#slot;
     const user = this.#visit?.person.id;
     try {
+      if (user) await this.#waitForRefund(user);
       const paid = money(Math.max(0, amount - (await this.#endPayment())));
       if (user && this.#walkUp) await this.#walkUp.bookCopies(user);
-      this.#dispatch({ name: "given-back", id, ...(await slot?.giveBack(paid)) });
+      const spare = user ? this.#findSpareCredit(user) : zero;
+      const change = await slot?.giveBack(money(Math.min(paid, spare)));
+      this.#dispatch({ name: "given-back", id, ...change });
     } catch (error) {
       this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });
       this.#dispatch({ name: "given-back", id });
     }
+  }
+
+  /** Waits for the end of a print that is being stopped, which decides how much is left. */
+  async #waitForRefund(user: UserId): Promise<void> {
+    const { clock } = this.#parts;
+    const isStopping = () => listRunsOf(this.#session, user).some(({ current }) => current?.stopping);
+    const until = clock.monotonic() + refundWaitMs;
+    while (isStopping() && clock.monotonic() < until) await clock.sleep(debounceMs);
+  }
+
+  /** Returns how much can be given back without starving the user's prints that have not begun. */
+  #findSpareCredit(user: UserId): number {
+    const { service } = this.#parts;
+    // A print reports progress once its price is reserved.
+    const unstarted = listRunsOf(this.#session, user).flatMap(({ current, left }) =>
+      current && !current.progress ? [current.order, ...left] : left,
+    );
+    if (unstarted.length === 0) return Number.POSITIVE_INFINITY;
+    const price = sumBy(finishAtOnce(service.quoteAll(unstarted)), ({ answer }) =>
+      isRefusal(answer) || answer.purse ? 0 : answer.total,
+    );
+    return Math.max(0, (service.userCredit(user)?.spendable ?? 0) - price);
   }
 
   async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {

@@ -185,12 +185,20 @@ export function controlOf({
   return isLocked ? "locked" : "counted";
 }
 
+/** Returns how many pages a coin-box interface counts for an A3 side, if a trial has shown it. */
+export const pagesPerA3Of = ({ trial }: Pick<Copier, "trial">): number | undefined =>
+  trial?.a3?.total && trial.a3.total % trial.a3.made === 0 ? trial.a3.total / trial.a3.made : undefined;
+
 /**
- * Returns how many sheets early a copier is locked. A visitor has paid for their last page and expects it, so they
- * are spared the trial's margin. A sheet that slips through all the same is a debt of their visit.
+ * Returns how many pages early a copier is locked. A visitor has paid for their last page and expects it, so they
+ * are spared the trial's margin. Nobody can collect their debt, so where sheets follow the lock, those and the one
+ * before them count as A3.
  */
-export const sheetsHeldBack = ({ trial }: Pick<Copier, "trial">, isVisitor = false): number =>
-  Math.max(0, (trial?.runsOn ?? 0) - (isVisitor ? 1 : 0));
+export function pagesHeldBack(copier: Pick<Copier, "trial">, isVisitor = false): number {
+  const sheets = copier.trial?.runsOn ?? 0;
+  if (!isVisitor) return sheets;
+  return sheets > 1 ? sheets * (pagesPerA3Of(copier) ?? 1) - 1 : 0;
+}
 
 /** Says whether a copier's settings need the feature level `copyRunsFrom`. */
 export const usesRunSettings = ({ sitePaysRunOn, trial }: Partial<Copier>): boolean =>
@@ -251,6 +259,8 @@ export interface CopierSessionTotals {
   readonly refusal?: Refusal;
   /** For a visitor: the credit that remains after these copies. */
   readonly left?: Money;
+  /** Set if a visitor's copies cost more than their credit, which ends their session. */
+  readonly beyondCredit?: true;
   /** What the credit lacks for the copier to open, and to open for colour. */
   readonly missing?: Money;
   readonly missingForColor?: Money;

@@ -13,7 +13,7 @@ export interface CopyTariff {
   readonly color?: Money;
   /** How many pages the copier counts for an A3 side, if a trial has shown it. */
   readonly pagesPerA3?: number;
-  /** Sheets that still come out after the copier is locked, which the credit has to cover too. */
+  /** Pages that the deposit covers, for the sheets that follow the lock. */
   readonly runsOn: number;
 }
 
@@ -31,6 +31,8 @@ export interface VisitReceipt {
   readonly total: Money;
   /** What came back in coins. */
   readonly returned: Money;
+  /** The part of `total` that was not paid. */
+  readonly owed?: Money;
   readonly voucher?: { readonly code: string; readonly amount: Money };
 }
 

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { money } from "#domain/money/money.ts";
-import { type CopierFunction, controlOf, sheetsHeldBack } from "#domain/printers/copier.ts";
+import { type CopierFunction, controlOf, pagesHeldBack, pagesPerA3Of } from "#domain/printers/copier.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
@@ -372,8 +372,7 @@ export class CopierPoint {
   #splitOffRunOn(before: Counts, after: Counts, read: CopierRecord): CopierRecord {
     const { copier } = this.#parts;
     if (!copier.sitePaysRunOn || copier.interface !== "coin-box") return read;
-    const { runsOn = 0, a3 } = copier.trial ?? {};
-    const maxSides = runsOn * (a3?.total ? a3.total / a3.made : 1);
+    const maxSides = pagesHeldBack(copier) * (pagesPerA3Of(copier) ?? 1);
     let record = read;
     for (const [kind, counter] of [
       ["color", "copy-color"],
@@ -498,7 +497,7 @@ export class CopierPoint {
     return listAffordableFunctions(
       terms,
       unbooked,
-      sheetsHeldBack(this.#parts.copier, this.#session?.isVisitor),
+      pagesHeldBack(this.#parts.copier, this.#session?.isVisitor),
     ).filter((each) => !this.#session?.scansOnly || each.startsWith("scan"));
   }
 

@@ -9,7 +9,13 @@ import { defined } from "#domain/defined.ts";
 import type { AccountId, BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { isBudgetAccount, type Purse, payingAccount } from "#domain/limits/purse.ts";
-import { type Copier, type CopierTerms, controlOf, sheetsHeldBack } from "#domain/printers/copier.ts";
+import {
+  type Copier,
+  type CopierTerms,
+  controlOf,
+  pagesHeldBack,
+  pagesPerA3Of,
+} from "#domain/printers/copier.ts";
 import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
 import type { CopyTariff } from "#domain/printers/copy-offer.ts";
 import { deviceOf } from "#domain/printers/printing.ts";
@@ -161,9 +167,8 @@ export class Copiers {
       if (!terms?.functions.includes("copy")) return undefined;
       const hasColor = (panel || copier.profile === "two-lines") && terms.functions.includes("copy-color");
       const color = hasColor ? { color: terms.prices["copy-color"] } : {};
-      const a3 = copier.trial?.a3;
-      const large = a3?.total && a3.total % a3.made === 0 ? { pagesPerA3: a3.total / a3.made } : {};
-      const runsOn = copier.sitePaysRunOn ? 0 : sheetsHeldBack(copier, true);
+      const large = defined({ pagesPerA3: pagesPerA3Of(copier) });
+      const runsOn = copier.sitePaysRunOn ? 0 : pagesHeldBack(copier, true);
       return { mono: terms.prices.copy, ...color, ...large, runsOn };
     });
     if (!first || others.some((each) => each?.mono !== first.mono || each.color !== first.color))

@@ -6,7 +6,7 @@ import {
   type CopierFunction,
   type CopierSessionTotals,
   type CopierTerms,
-  sheetsHeldBack,
+  pagesHeldBack,
 } from "#domain/printers/copier.ts";
 import type { Query } from "#state/queries.ts";
 import {
@@ -102,10 +102,10 @@ export function reportIfChanged(parts: StandingParts, session: ActiveSession | u
 function findOutlook(
   parts: StandingParts,
   session: ActiveSession,
-): Pick<CopierSessionTotals, "obstacle" | "refusal" | "left" | "missing" | "missingForColor"> {
+): Omit<CopierSessionTotals, "pages" | "amount" | "offered"> {
   const { terms, unbooked } = standingOf(parts, session);
   if (!terms || !parts.meter.open) return {};
-  const runsOn = sheetsHeldBack(parts.copier, session.isVisitor);
+  const runsOn = pagesHeldBack(parts.copier, session.isVisitor);
   const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
   const refusal = obstacle === "right" ? terms.refusal : undefined;
   if (terms.credit === undefined || terms.purse) return defined({ obstacle, refusal });
@@ -116,12 +116,13 @@ function findOutlook(
   const missingFor = (each: CopierFunction): Money | undefined =>
     (payable.includes(each) && money(computeShortfall(terms, unbooked, runsOn, each))) || undefined;
   const hasColor = parts.file.record.look?.counts["copy-color"] !== undefined;
+  const left = credit - priceUnbookedPages(unbooked, terms).cost;
   return defined({
     obstacle,
     refusal,
-    left: session.isVisitor
-      ? money(Math.max(0, credit - priceUnbookedPages(unbooked, terms).cost))
-      : undefined,
+    left: session.isVisitor ? money(Math.max(0, left)) : undefined,
+    // A cut lowers the credit that is usable here, without making a debt.
+    beyondCredit: session.isVisitor && left < 0 && !terms.isCutOff ? (true as const) : undefined,
     missing: obstacle && (missingFor("copy") ?? missingFor("copy-color")),
     missingForColor: hasColor && runsOn > 0 && !terms.sitePaysRunOn ? missingFor("copy-color") : undefined,
   });

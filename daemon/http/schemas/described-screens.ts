@@ -249,6 +249,7 @@ const copied = z.object({
   obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off"]).exactOptional(),
   refusal: refusal.exactOptional(),
   left: optionalMoney,
+  beyondCredit: optionalFlag,
   missing: optionalMoney,
   missingForColor: optionalMoney,
 });

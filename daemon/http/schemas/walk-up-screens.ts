@@ -36,6 +36,7 @@ export const visitReceipt = z.object({
   pages: z.int(),
   total: moneyOut,
   returned: moneyOut.describe("The change that was given in coins."),
+  owed: moneyOut.exactOptional().describe("The part of the total that was not paid."),
   voucher: z.object({ code: z.string(), amount: moneyOut }).exactOptional(),
 } satisfies ShapeOf<VisitReceipt>);
 

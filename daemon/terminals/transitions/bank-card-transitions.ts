@@ -4,7 +4,7 @@
 import { missingCreditFor, type Row, type UserSession } from "../job-selection.ts";
 import { clearSelection } from "../list-keys.ts";
 import { cardPayMs, type State } from "../states-and-timeouts.ts";
-import { withPayment } from "./coin-change-transitions.ts";
+import { signOutWithChange, withPayment } from "./coin-change-transitions.ts";
 import { beginRun, orderOf } from "./printing-transitions.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
@@ -41,6 +41,6 @@ export const payingMoves: TransitionTable<"paying"> = {
       if (key === "back") turn.emit({ name: "cancel-card" });
       return state;
     },
-    tick: (turn, state) => (turn.now >= state.since + cardPayMs ? turn.leave(state) : state),
+    tick: (turn, state) => (turn.now >= state.since + cardPayMs ? signOutWithChange(turn, state) : state),
   },
 };

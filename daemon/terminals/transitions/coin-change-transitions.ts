@@ -1,29 +1,36 @@
 // State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
 // this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
 // for use at the cash desk or for a later print. Pure.
+import type { UserId } from "#domain/ids.ts";
 import { money, zero } from "#domain/money/money.ts";
 import type { UserSession } from "../job-selection.ts";
-import { readingMs, type SignedInState, type State } from "../states-and-timeouts.ts";
+import {
+  type PrintRun,
+  readingMs,
+  type SignedInState,
+  type State,
+  type TerminalSession,
+} from "../states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
-/** Signs the user out. A visitor with unspent coins gets change first. */
+/** Signs the user out, by a key or a timeout. A visitor who has paid here gets change first. */
 export function signOutWithChange(turn: Transition, state: SignedInState): State {
   const { coins, ...visit } = state.visit;
-  // Beside a copier, the change is known only once the last page is counted.
-  if (visit.person.guest && visit.copier && coins) return toReceiptState(turn, state.visit);
   if (!visit.person.guest || !coins) return turn.leave(state);
+  turn.leavePrinting(state);
+  // Beside a copier, the change is known only once the last page is counted. A running print has no receipt yet.
+  if (visit.copier && listRunsOf(turn, visit.person.id).length === 0)
+    return toReceiptState(turn, state.visit);
   // The box knows how much of it is left. The screen's credit may lack the last coin.
   const { amount } = coins;
   return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
 }
 
-/** Signs out a user who has timed out. A visitor who paid here and made copies gets change first. */
-export function signOutInactive(turn: Transition, state: SignedInState): State {
-  const { person, coins, copied } = state.visit;
-  if (!person.guest || !coins || !copied?.pages || state.name === "card-sale") return turn.leave(state);
-  turn.leavePrinting(state);
-  return toReceiptState(turn, state.visit);
-}
+/** Lists the prints that continue for a person who has left them. */
+export const listRunsOf = (
+  { background }: Pick<TerminalSession, "background">,
+  user: UserId,
+): readonly PrintRun[] => background.filter(({ person }) => person.id === user);
 
 /** Closes the slot and the copier, and asks for the visitor's change and receipt. */
 export function toReceiptState(turn: Transition, { coins, copied, copier, ...visit }: UserSession): State {

@@ -14,7 +14,7 @@ import {
   type StateNamed,
 } from "../states-and-timeouts.ts";
 import { stopCopying } from "../walk-up/walk-up-transitions.ts";
-import { signOutWithChange, withoutPayment } from "./coin-change-transitions.ts";
+import { signOutWithChange, toReceiptState, withoutPayment } from "./coin-change-transitions.ts";
 import type { Transition } from "./transition.ts";
 
 type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "card-reverted" | "copied">;
@@ -28,7 +28,7 @@ export const isCoinInput = (input: { readonly name: string }): input is CoinInpu
   input.name === "copied";
 
 /** States in which credit is being spent or added. Coins cannot be returned during them. */
-const busyStates: ReadonlySet<StateName> = new Set<StateName>([
+export const busyStates: ReadonlySet<StateName> = new Set<StateName>([
   "releasing",
   "stopped",
   "paying",
@@ -61,7 +61,11 @@ function applyToSession(turn: Transition, current: SignedInState, input: CoinInp
   if (input.name === "copied") {
     const { name: _name, ...copied } = input;
     if (!isCopierOpen(visit)) return current;
-    return { ...current, visit: { ...visit, copied, ...(copied.pages > 0 ? { copier: "asked" } : {}) } };
+    const counted: UserSession = { ...visit, copied, ...(copied.pages > 0 ? { copier: "asked" } : {}) };
+    if (!copied.beyondCredit) return { ...current, visit: counted };
+    // The next coin would pay this debt, and it may be the next person's.
+    turn.leavePrinting(current);
+    return toReceiptState(turn, counted);
   }
   if (input.name === "card-reverted")
     return input.user === visit.person.id

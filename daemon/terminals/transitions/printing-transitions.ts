@@ -315,8 +315,9 @@ export function stopPrinting(turn: Transition, state: StateNamed<"stopped">): St
   };
 }
 
-const encryptSession = ({ now }: Transition, { person }: UserSession): UserSession => ({
+const encryptSession = ({ now }: Transition, { person, coins }: UserSession): UserSession => ({
   ...newUserSession(person, now),
+  ...defined({ coins: person.guest && coins }),
   sealed: true,
 });
 
@@ -336,7 +337,7 @@ function continueInBackground(
   run: PrintRun,
 ): State {
   const next = run.current ? run : turn.advance(run);
-  return turn.leave(next ? { name: "releasing", visit, run: next } : { name: "list", visit });
+  return signOutWithChange(turn, next ? { name: "releasing", visit, run: next } : { name: "list", visit });
 }
 
 /**
@@ -375,7 +376,7 @@ export const releasingMoves: TransitionTable<
     progress: handleReleaseInput,
     ended: handleReleaseInput,
     failed: handleReleaseInput,
-    key: (turn, state, { key }) => (key === "back" ? turn.leave(state) : state),
+    key: (turn, state, { key }) => (key === "back" ? signOutWithChange(turn, state) : state),
   },
   stopped: {
     priced: (_turn, state, input) => withRestPrices(state, input),
@@ -383,11 +384,11 @@ export const releasingMoves: TransitionTable<
     ended: handleReleaseInput,
     failed: handleReleaseInput,
     key: (turn, state, { key }) => {
-      if (key === "back") return turn.leave(state);
+      if (key === "back") return signOutWithChange(turn, state);
       if (key === "3" && state.run.current?.progress?.resumable) return stopPrinting(turn, state);
       return key === "2" && mayStop(state.run) ? stopPrinting(turn, state) : state;
     },
-    tick: (turn, state) => (turn.now >= state.since + stopGiveUpMs ? turn.leave(state) : state),
+    tick: (turn, state) => (turn.now >= state.since + stopGiveUpMs ? signOutWithChange(turn, state) : state),
   },
   "price-changed": {
     key: (turn, state, { key }) => {

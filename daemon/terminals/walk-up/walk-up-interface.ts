@@ -7,7 +7,7 @@ import type { Refusal } from "#domain/refusal.ts";
 
 export interface LeavingVisitor {
   readonly user: UserId;
-  /** What they paid at the terminal in this session. */
+  /** What they paid at the terminal and have not got back. */
   readonly paid: Money;
   /**
    * Takes or reverts their open bank card payment. It is called once their copies are charged, and resolves to
@@ -28,6 +28,8 @@ export interface WalkUpService {
   valueVoucher(code: string): Money | Refusal | undefined;
   /** Adds the vouchers with these codes to somebody's credit, and resolves to their sum. */
   redeem(user: UserId, vouchers: readonly string[]): Promise<Money | Refusal>;
+  /** Returns what a visitor has paid at this terminal, and has neither spent nor got back. */
+  sumUnreturned(user: User): Money;
   /** Begins the terminal's visit, or finds it again. `isEnding` says that its change was interrupted. */
   begin(
     vouchers: readonly string[],

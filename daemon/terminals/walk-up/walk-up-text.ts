@@ -92,8 +92,9 @@ function endingItems({ receipt, kept, unsettled }: VisitEnding, { say, money }: 
       say("photocopy.unsettled"),
       ...(unsettled?.code ? [[say("photocopy.code"), unsettled.code] as const] : []),
     ];
-  const { voucher, returned, number, pages, total } = receipt;
+  const { voucher, returned, number, pages, total, owed } = receipt;
   return [
+    ...(owed ? [say("screen.debt", { amount: money(owed) })] : []),
     ...(voucher
       ? [[say("photocopy.voucher", { amount: money(voucher.amount) }), voucher.code] as const]
       : []),

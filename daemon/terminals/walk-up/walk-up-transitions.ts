@@ -7,6 +7,7 @@ import { newUserSession, type UserSession } from "../job-selection.ts";
 import {
   cardPayMs,
   type InputNamed,
+  isSignedIn,
   readingMs,
   type State,
   type StateNamed,
@@ -36,7 +37,11 @@ export function holdsVisitorMoney(state: State): boolean {
   const current = state.name === "countdown" ? state.under : state;
   if (current.name === "receipt") return !current.ending || hasCode(current.ending);
   if (current.name === "change") return current.waiting !== undefined || current.code !== undefined;
-  return current.name === "copying" && hasBegun(current);
+  if (current.name === "copying") return hasBegun(current);
+  // A jam can last minutes. If a card ends it, the visitor gets their change with their code.
+  if (!isSignedIn(current) || current.name === "stopped") return false;
+  const { person, coins, userCredit } = current.visit;
+  return person.guest === true && coins !== undefined && userCredit?.spendable !== 0;
 }
 
 const isTyping = ({ name }: State): boolean => ["code", "pin", "card-secret"].includes(name);

@@ -185,6 +185,59 @@ test("a visitor who asks for their coins and leaves at once keeps the screen unt
   assert.match(text(), /ABCD-EFGH-JKLM/);
 });
 
+/** A visitor inserts 1.00, and starts two documents at 0.08 each. */
+async function startPrintingForCoins() {
+  const place = await setUpTerminal({ guest: true, cards: false });
+  const { service, payments, key, settle } = place;
+  service.job({ owner: "hugo", title: "letter", pages: "a" });
+  payments.coin(money(10_000));
+  service.topUp("hugo", money(10_000));
+  await settle();
+  await key("0##");
+  assert.equal(service.printing.length, 1);
+  return place;
+}
+
+test("a visitor who leaves while pages print gets their change, and the next document still prints", async () => {
+  const { service, terminal, settle, acts } = await startPrintingForCoins();
+  assert.partialDeepStrictEqual(terminal.screen(), { coins: { returnable: false } });
+  await terminal.touch({ on: "leave" });
+  await settle();
+  assert.deepEqual(acts, ["open u-hugo", "give 8400", "close"]);
+  service.printing[0]?.end(1);
+  await settle();
+  assert.equal(service.asked.length, 2);
+});
+
+test("a visitor who leaves at a jam gets their change once the print is refunded", async () => {
+  const { service, payments, key, settle, acts, text } = await startPrintingForCoins();
+  service.printing[0]?.reportProgress({ state: "stopped", reasons: ["media-jam"] });
+  await key("*");
+  assert.match(text(), /Your change is coming/);
+  assert.deepEqual(
+    [service.printing[0]?.stopped, payments.isSlotPaused, acts],
+    [true, true, ["open u-hugo"]],
+  );
+  service.printing[0]?.end(0);
+  await settle(0);
+  await settle();
+  assert.deepEqual(acts, ["open u-hugo", "give 10000", "close"]);
+});
+
+for (const printed of [0, 2])
+  test(`after ${printed} of 2 documents, no card takes a visitor's place, and the timeout gives their change`, async () => {
+    const { service, terminal, settle, acts } = await startPrintingForCoins();
+    for (let i = 0; i < printed; i++) {
+      service.printing[0]?.end(1);
+      await settle();
+    }
+    service.user({ login: "lea", card: "L1" });
+    await terminal.card("L1");
+    await settle(45_000);
+    // The hoppers give no more than the credit that is left.
+    assert.deepEqual(acts, ["open u-hugo", printed ? "give 10000" : "give 8400", "close"]);
+  });
+
 test("the coin slot is shut from the start of a print until its owner asks for their list", async () => {
   const { service, payments, terminal, key, settle } = await setUpTerminal({ credit: 3_000 });
   assert.equal(payments.isSlotPaused, false);

@@ -16,10 +16,12 @@ import {
   type Hall,
   pressKeys,
   returnToIdleScreen,
+  startHall,
   startHallInOwnProcess,
   waitForPricedJobs,
   waitForScreen,
 } from "../support/hall.ts";
+import { insertCoin } from "../support/locked-copier.ts";
 
 const skip = needs("socat");
 
@@ -91,6 +93,26 @@ test("a bank card pays for a visitor's print in full or not at all", { skip }, a
       ({ code, subject }) => code === "device-mdb-no-reader" && subject === "hall/mdb-card-terminal",
     );
   });
+});
+
+test("a visitor who leaves at a jam gets back all but the price of the page that came out", async (t) => {
+  const config = `${hallConfig}      - driver: simulated-coins\n`;
+  const { box, printer } = await startHall(t, { box: { config } });
+  await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
+  const code = await sendAsVisitor(box);
+  await waitForPricedJobs(box, 1);
+  printer.jam(1);
+  await pressKeys(box, `${code}#`);
+  await waitForScreen(box, /to print/);
+  await insertCoin(box, 20_000);
+  await waitForScreen(box, /Credit €2\.00/);
+  await pressKeys(box, "##");
+  await waitForScreen(box, /jam/i);
+  await pressKeys(box, "*");
+  await waitForScreen(box, /Hold up your card/);
+  const { visitors } = await box.client.call("GET /api/v1/visitors", { query: {} });
+  assert.partialDeepStrictEqual(visitors, [{ spent: 500, left: 0 }]);
+  assert.equal((await cash(box))?.cash, 500);
 });
 
 test("after a jam, the unspent part of a visitor's bank card payment becomes a voucher; with no page printed it is refunded", {

@@ -43,10 +43,10 @@ test("a visitor reads what is missing for black and for colour, until the site p
   };
   await shows(/Vous avez une carte/, "idle");
   await kiosk.press(/Photocopier/);
-  await waitForScreen(box, /Insert €0\.45 For colour, you need €1\.50 more/);
+  await waitForScreen(box, /Insert €0\.90 For colour, you need €3\.00 more/);
   await shows(/Photocopier/, "ways");
-  await insertCoin(box, 5_000);
-  await kiosk.waitForElement(kiosk.page.getByText(/Pour la couleur, il manque 1,00/));
+  await insertCoin(box, 10_000);
+  await kiosk.waitForElement(kiosk.page.getByText(/Pour la couleur, il manque 2,00/));
   await shows(/Lancez vos copies/, "black");
   assert.equal(module.isOpen(1), false);
 
@@ -56,4 +56,6 @@ test("a visitor reads what is missing for black and for colour, until the site p
   await picture("run-on-phone");
   await page.getByRole("button", { name: words("page.save") }).click();
   await waitUntil("colour for the price of one copy", () => module.isOpen(1));
+  module.pulse(10, 1);
+  await shows(/Vous devez 1,00/, "owed");
 });

@@ -153,7 +153,7 @@ async function readDeposit({ box, module, kiosk, shows }: Library): Promise<void
     module.pulse(1);
   }
   await trial;
-  await kiosk.waitForElement(kiosk.page.getByText(/Caution de 0,15/));
+  await kiosk.waitForElement(kiosk.page.getByText(/Caution de 0,45/));
   await shows(/Vous avez une carte/, "deposit-idle");
   await kiosk.press(/Photocopier/);
   await shows(/Photocopier/, "deposit-ways");

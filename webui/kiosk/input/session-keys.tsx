@@ -26,7 +26,8 @@ export function SessionKeys(props: SessionKeysProps) {
   const { state } = screen;
   const starLeaves =
     state === "list" ? screen.chosen === 0 : ["releasing", "stopped", "result"].includes(state);
-  const change = screen.slot && screen.order ? Math.min(screen.coins?.amount ?? 0, screen.credit ?? 0) : 0;
+  const knowsChange = screen.slot && (screen.order || state === "result");
+  const change = knowsChange ? Math.min(screen.coins?.amount ?? 0, screen.credit ?? 0) : 0;
   return (
     <KeyBar change={change} slot={screen.slot} badge={starLeaves ? "*" : undefined}>
       <PrinterKey {...props} />

@@ -39,7 +39,7 @@ interface ReceiptProps {
 }
 
 function Receipt({
-  receipt: { number, pages, total, returned, voucher, link },
+  receipt: { number, pages, total, returned, owed, voucher, link },
   kept,
   usedCopier,
 }: ReceiptProps) {
@@ -47,7 +47,11 @@ function Receipt({
   return (
     <div className={look.columns}>
       <div className={look.said} role="status">
-        <h1 className={look.name}>{say(returned > 0 ? "photocopy.take" : "photocopy.thanks")}</h1>
+        <h1 className={look.name}>
+          {owed
+            ? say("screen.debt", { amount: money(owed) })
+            : say(returned > 0 ? "photocopy.take" : "photocopy.thanks")}
+        </h1>
         {returned > 0 && <p className={look.sum}>{money(returned)}</p>}
         {voucher && (
           <div>

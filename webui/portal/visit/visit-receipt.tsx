@@ -32,7 +32,7 @@ export function VisitReceiptPage() {
 
 function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
   const { say, money, date, language, currency } = useWords();
-  const { number, at, issuer, pages, total, vat, returned, voucher, visit } = receipt;
+  const { number, at, issuer, pages, total, vat, returned, owed, voucher, visit } = receipt;
   const rows = [
     ...(visit ? [{ label: say("visit.receipt.credit"), amount: visit.paid }] : []),
     ...(visit && pages === 0
@@ -62,6 +62,7 @@ function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
           <Text fw={600}>{money(amount)}</Text>
         </Group>
       ))}
+      {owed && <Text fw={600}>{say("screen.debt", { amount: money(owed) })}</Text>}
       {voucher && <Voucher {...voucher} />}
       {visit && <VisitVouchers visit={visit} />}
       <Button variant="default" size="lg" className={classes.unprinted} onClick={() => window.print()}>

@@ -1,7 +1,7 @@
 // Builds a visitor's receipt from the ledger, so that it is the same after a restart and on their phone.
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { type UserId, userAccount } from "#domain/ids.ts";
+import { type TillName, type UserId, userAccount } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { listVat, mergeVat, type Vat } from "#domain/money/vat.ts";
@@ -18,6 +18,19 @@ type ReceiptParts = Pick<Core, "books" | "secrets" | "accounting">;
 export const listVisitRows = ({ books }: ReceiptParts, user: UserId): readonly MoneyRow[] =>
   books.statement(userAccount(user), { limit: maxVisitRows }).toReversed();
 
+/** Sums what a visitor has paid into a machine's till and not got back, as far as their credit has lasted since. */
+export function sumUnreturned(parts: ReceiptParts, user: UserId, till: TillName): Money {
+  let [balance, paid] = [0, 0];
+  for (const row of listVisitRows(parts, user)) {
+    const debit = sumDebits(user, [row]);
+    balance -= debit;
+    // A machine's batch of vouchers is named after its till.
+    if (row.till?.name === till || row.voucher === till) paid -= debit;
+    paid = Math.max(0, Math.min(paid, balance));
+  }
+  return money(paid);
+}
+
 export function buildVisitReceipt(
   parts: ReceiptParts,
   { user, changeFrom, count }: ReceiptRows,
@@ -31,6 +44,7 @@ export function buildVisitReceipt(
   // Coins that a hopper did not give are credited again, under the pay-out's id with this ending.
   const coins = change.filter((row) => row.till?.act === "paid-out" || commandOf(row).endsWith(".rest"));
   const voucher = listVouchers(parts, user, change).at(-1);
+  const owed = sumDebits(user, rows);
   return {
     number,
     at: last.at,
@@ -41,6 +55,7 @@ export function buildVisitReceipt(
     total: sumDebits(user, charges),
     vat: [...mergeVat(charges.flatMap((row) => listVat(row)))],
     returned: sumDebits(user, coins),
+    ...(owed > 0 ? { owed } : {}),
     ...defined({ voucher, issuer: parts.accounting.query({ name: "issuer", box: last.box, at: last.at }) }),
   };
 }

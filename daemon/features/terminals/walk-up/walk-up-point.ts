@@ -3,6 +3,8 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
+import { type Money, zero } from "#domain/money/money.ts";
+import { tillOf } from "#domain/money/till.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import type { CoinValues, CopyOffer, VisitEnding } from "#domain/printers/copy-offer.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -18,6 +20,7 @@ import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "#terminals/walk-up/walk-up-interface.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { createCopierTicket } from "./links.ts";
+import { sumUnreturned } from "./receipt.ts";
 import { redeemVouchers, type VoucherParts, valueVoucher } from "./typed-vouchers.ts";
 import { type EndingParts, settleVisit } from "./visit-ending.ts";
 
@@ -98,6 +101,10 @@ export class WalkUpPoint implements WalkUpService {
 
   redeem(user: UserId, vouchers: readonly string[]): ReturnType<WalkUpService["redeem"]> {
     return redeemVouchers(this.#parts, this.#name, user, vouchers);
+  }
+
+  sumUnreturned({ id, visit }: User): Money {
+    return visit === undefined ? zero : sumUnreturned(this.#parts, id, tillOf(this.#name));
   }
 
   /** Opens the copier with a voucher from the desk. Its credit comes onto the screen like that of a first coin. */

@@ -254,6 +254,67 @@ test("a copier that stopped a sheet late in its trial announces a deposit before
   await shows(/returned at the end Insert €0\.30 For colour, you need €1\.00 more/);
 });
 
+const a3 = { at: 0, made: 1, counted: 0, total: 2 };
+
+test("the deposit covers the A3 sheets that follow the lock", async (t) => {
+  const trial = { ...goodTrial, locked: true, runsOn: 4, a3 } as const;
+  const { shows, press, insert, copy, text } = await startWalkUp(t, { trial });
+  await shows(/€1\.05 deposit/);
+  await insert(100);
+  await shows(/Insert €0\.20/);
+  await insert(10);
+  await insert(10);
+  await shows(/Credit left €1\.20 Start/);
+  // One sheet brings the lock, and three follow it.
+  assert.equal(copy(8), undefined);
+  await shows(/Credit left €0\.00/);
+  await press("*");
+  await shows(/8 pages €1\.20/);
+  assert.doesNotMatch(text(), /You owe/);
+});
+
+test("copies beyond the coins end the visit with its debt, and the next coin pays none of it", async (t) => {
+  const { shows, until, press, insert, copy, machine, clock, running, call } = await startWalkUp(t);
+  await insert(50);
+  await shows(ready);
+  copy(6);
+  await until("the credit to leave the screen", () => running().terminal.screen().state !== "copying");
+  assert.equal(running().terminal.screen().state, "receipt");
+  await shows(/You owe €0\.40 Receipt, ref\. \d+ 6 pages €0\.90/);
+  assert.equal(machine.isOpen, false);
+  const screen = running().terminal.screen();
+  const key = (screen.state === "receipt" && screen.ending?.receipt?.link.split("#")[1]) || "";
+  assert.equal((await call("POST", "visits/receipt", { key })).json.owed, 4_000);
+  await insert(100);
+  await shows(/Credit left €1\.00 Start/);
+  clock.advance(1);
+  copy(1);
+  await press("*");
+  await shows(/Your change €0\.85 Receipt, ref\. \d+ 1 page €0\.15/);
+});
+
+test("a visitor who types their code again gets the coins that stayed on their visit, once", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, until, press, insert, running, machine, restart } = box;
+  const user = await payByPhone(box, 100);
+  const signIn = async (): Promise<void> => {
+    Object.assign(running().service, { signInByCode: async () => user });
+    await shows(/# Photocopy/);
+    await press("123456#");
+  };
+  const balance = () => running().core.accounting.query({ name: "user-credit", user: user.id })?.balance;
+  await signIn();
+  await insert(50);
+  await until("the coin to be booked", () => balance() !== 10_000);
+  await restart();
+  await signIn();
+  await press("*");
+  await shows(/Your change €0\.50 €1\.00 stays on your phone/);
+  await signIn();
+  await press("*");
+  assert.deepEqual([running().terminal.screen().state, machine.given * 5, balance()], ["idle", 50, 10_000]);
+});
+
 test("where the site pays for the sheets after the lock, a visitor is asked for no deposit", async (t) => {
   const trial = { ...goodTrial, locked: true, runsOn: 3 } as const;
   const { shows, press, insert, copy, text, jobs } = await startWalkUp(t, { trial, sitePaysRunOn: true });
