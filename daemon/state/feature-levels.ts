@@ -109,6 +109,8 @@ export const pageRefundsFrom = 3;
 export const reservedReceiptsFrom = 3;
 /** Opening a till records the cash that the accountant added. */
 export const floatsFrom = 3;
+/** A count records the change that was put into a machine. An older box would book it as a surplus. */
+export const refillsFrom = 5;
 
 /** A payment provider's reversal of a payment can be undone, wholly or in part. */
 export const reinstatementsFrom = 3;

@@ -90,7 +90,11 @@ export const tillCommands = noun({ name: "till", alias: "tills" }, [
     },
   }),
   command("close <name>", {
-    options: { ...countOptions, left: amount("cli.option.till-left") },
+    options: {
+      ...countOptions,
+      left: amount("cli.option.till-left"),
+      topped: amount("cli.option.till-topped"),
+    },
     route: "POST /api/v1/tills/{till}/count",
     show: ({ say, money }, { held }, { name }) => say("cli.till.closed", { name, left: money(held.cash) }),
   }),

@@ -372,7 +372,11 @@ export const routes = defineRoutes("books", {
     approval: "never",
     repeat: "by-key",
     params,
-    body: z.strictObject({ ...amounts, left: amount.exactOptional() }),
+    body: z.strictObject({
+      ...amounts,
+      left: amount.exactOptional(),
+      topped: amount.exactOptional().describe("Change that was put into the machine since its last count."),
+    }),
     answer: tillView,
   },
   "POST /api/v1/tills/{till}/explanations": {

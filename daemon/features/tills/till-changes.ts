@@ -5,8 +5,10 @@ import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, TillName } from "#domain/ids.ts";
 import { noAmounts, type Till } from "#domain/money/till.ts";
+import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
+import { refillsFrom } from "#state/feature-levels.ts";
 import type { routes } from "./routes.ts";
 
 type TillChange = Call<(typeof routes)["PUT /api/v1/tills/{till}"]>["body"];
@@ -26,12 +28,14 @@ export function saveTill(
 }
 
 /** Closes a till with the amounts that were counted. By default all the counted cash stays in the drawer. */
-export function closeTill(
+export async function closeTill(
   { accounting }: Core,
   till: TillName,
-  { left, ...amounts }: TillCount,
+  { left, topped, ...amounts }: TillCount,
   { by, id }: { readonly by: Actor; readonly id: CommandId },
 ): Promise<Outcome<"close-till">> {
   const counted = { ...noAmounts, ...amounts };
-  return accounting.execute({ name: "close-till", by, id, till, counted, left: left ?? counted.cash });
+  if (topped && accounting.query({ name: "level" }) < refillsFrom) return refuse("upgrade-under-way");
+  const count = { counted, left: left ?? counted.cash, ...defined({ topped }) };
+  return accounting.execute({ name: "close-till", by, id, till, ...count });
 }

@@ -53,9 +53,10 @@ test("inserted coins are shown and returned at the touch screen, and counted in 
   await console.picture("coin-acceptors", true);
   await console.assertAccessible();
   await console.page.getByRole("button", { name: words("coins.count") }).click();
-  await console.page.getByLabel(words("coins.counted")).fill("0,55");
+  await console.page.getByLabel(words("coins.counted")).fill("50,55");
+  await console.page.getByLabel(words("coins.topped")).fill("50");
   await console.page.getByRole("button", { name: words("coins.count.act") }).click();
-  await console.page.getByRole("alert").waitFor();
+  await waitForAmount(console.page.getByRole("alert").getByText(/0,05/));
   await console.picture("coin-count");
   await console.page.getByRole("button", { name: words("till.count.sure") }).click();
   await waitForAmount(console.page.getByText(/contient 0,00/));

@@ -51,19 +51,23 @@ export function CountForm({ till, close }: Props) {
   const texts = till.automatic ? "coins" : "till";
   const kinds = till.automatic ? (["cash"] as const) : paymentForms;
   const float = till.automatic ? 0 : (till.open?.float ?? 0);
-  const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
-  const { amounts, left } = form.values;
+  const form = useFields({
+    amounts: {} as Amounts,
+    left: float as number | undefined,
+    topped: undefined as number | undefined,
+  });
+  const { amounts, left, topped } = form.values;
   const [isConfirming, setConfirming] = useState(false);
   const counted = kinds.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
   const count = useApiAction(
     "POST /api/v1/tills/{till}/count",
     {
       params: { till: till.name },
-      body: defined({ ...amounts, left: left ?? (till.automatic ? 0 : undefined) }),
+      body: defined({ ...amounts, topped, left: left ?? (till.automatic ? 0 : undefined) }),
     },
     { onSuccess: close, toast: () => say(`${texts}.count.done`, { amount: money(counted) }) },
   );
-  const difference = counted - kinds.reduce((sum, kind) => sum + till.held[kind], 0);
+  const difference = counted - kinds.reduce((sum, kind) => sum + till.held[kind], topped ?? 0);
   return (
     <Form
       action={count}
@@ -85,6 +89,15 @@ export function CountForm({ till, close }: Props) {
           data-autofocus={i === 0 || undefined}
         />
       ))}
+      {till.automatic && (
+        <MoneyInput
+          label={say("coins.topped")}
+          onAmount={(amount) => {
+            form.setValues({ topped: amount });
+            setConfirming(false);
+          }}
+        />
+      )}
       <MoneyInput {...labelled(`${texts}.left`)} first={float} onAmount={form.set("left")} />
       {isConfirming && (
         <Alert color="yellow" role="alert">

@@ -22,6 +22,7 @@ export const coins = {
   "coins.acceptors": "Coin acceptors",
   "coins.count": "Empty and count",
   "coins.counted": "Coins and notes counted",
+  "coins.topped": "Change put in since the last count",
   "coins.count.act": "Record the count",
   "coins.count.done": "Count recorded: {amount}.",
   "coins.left": "Stays in the machine",
@@ -70,7 +71,7 @@ export const coins = {
   "doctor.device-hopper-empty": "{name}: hopper {problem} is empty.",
   "doctor.device-hopper-empty.remedy": "Switch it off, refill it, then switch it on.",
   "doctor.device-hopper-low": "{name}: hopper {problem} is nearly empty.",
-  "doctor.device-hopper-low.remedy": "Refill it with coins.",
+  "doctor.device-hopper-low.remedy": "Refill it, and note the sum for the next count.",
   "doctor.device-mdb-silent": "{name}: no answer from the MDB adapter.",
   "doctor.device-mdb-silent.remedy":
     "Check that the port is that of a Qibixx adapter, then plug it in again.",

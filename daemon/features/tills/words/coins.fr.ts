@@ -26,6 +26,7 @@ export const coins: Translation<typeof english> = {
   "coins.acceptors": "Monnayeurs",
   "coins.count": "Vider et compter",
   "coins.counted": "Pièces et billets comptés",
+  "coins.topped": "Monnaie ajoutée depuis le dernier comptage",
   "coins.count.act": "Enregistrer le comptage",
   "coins.count.done": "Comptage enregistré : {amount}.",
   "coins.left": "Reste dans l'appareil",
@@ -80,7 +81,7 @@ export const coins: Translation<typeof english> = {
   "doctor.device-hopper-empty": "{name} : le rendeur {problem} est vide.",
   "doctor.device-hopper-empty.remedy": "Éteignez-le, remplissez-le, puis rallumez-le.",
   "doctor.device-hopper-low": "{name} : le rendeur {problem} est presque vide.",
-  "doctor.device-hopper-low.remedy": "Remplissez-le de pièces.",
+  "doctor.device-hopper-low.remedy": "Remplissez-le, et notez la somme pour le prochain comptage.",
   "doctor.device-mdb-silent": "{name} : aucune réponse de l'adaptateur MDB.",
   "doctor.device-mdb-silent.remedy":
     "Vérifiez que le port est celui d'un adaptateur Qibixx, puis rebranchez-le.",

@@ -19,7 +19,7 @@ import {
   withDeposit,
 } from "#domain/money/till.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { floatsFrom, hasLevel } from "#state/feature-levels.ts";
+import { floatsFrom, hasLevel, refillsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -41,8 +41,14 @@ export interface TillCountCommands {
   "open-till": { input: { till: TillName; float: Money; topped?: Money }; answer: TillState };
   /** Hands money from the till to the accountant. */
   "empty-till": { input: { till: TillName; amounts: Amounts }; answer: TillState };
-  /** `left`: cash that stays in the till; the rest goes to the accountant. */
-  "close-till": { input: { till: TillName; counted: Amounts; left: Money }; answer: TillState };
+  /**
+   * `left`: cash that stays in the till; the rest goes to the accountant. `topped`: cash that the accountant added
+   * and no opening has recorded, as in a machine's hoppers.
+   */
+  "close-till": {
+    input: { till: TillName; counted: Amounts; left: Money; topped?: Money };
+    answer: TillState;
+  };
   /** Closes days, months and years that are over. */
   "close-till-periods": { input: { till: TillName }; answer: Done };
   /** Records money inserted into an automatic till when the box does not know whose it is. */
@@ -104,8 +110,8 @@ function validateAmounts(command: DrawerCommand): Refusal | undefined {
     return isPositive ? undefined : badInput("amount", "positive");
   }
   if (command.name === "report-unclaimed") return undefined;
-  const { counted, left } = command;
-  if (!payForms.every((form) => isNonNegative(counted[form])) || left < 0)
+  const { counted, left, topped = zero } = command;
+  if (!payForms.every((form) => isNonNegative(counted[form])) || left < 0 || topped < 0)
     return badInput("counted", "too-small", { n: 0 });
   return left > counted.cash ? badInput("left", "most-money", { total: counted.cash }) : undefined;
 }
@@ -126,6 +132,8 @@ function actAtOpenTill(
 ): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return badInput("id", "key");
+  if (command.name === "close-till" && command.topped && !hasLevel(view, refillsFrom))
+    return refuse("upgrade-under-way");
   const localTill = findOpenTill(view, name, by);
   if (isRefusal(localTill)) return localTill;
   const { held } = localTill.state;
@@ -206,8 +214,9 @@ function writeOpening({ float, topped }: Command<"open-till">, view: View, actio
   view.put(keys.tillState(name), { ...tillStateOf(view, name), open });
 }
 
-function writeCount({ counted, left }: Command<"close-till">, view: View, action: TillAction): void {
+function writeCount({ counted, left, topped }: Command<"close-till">, view: View, action: TillAction): void {
   const { name } = action.till;
+  if (topped) writeTillLine(view, action, { act: "returned", forms: { cash: topped } });
   const difference = subtractAmounts(counted, tillStateOf(view, name).held);
   if (!areAmountsZero(difference)) writeTillLine(view, action, { act: "difference", forms: difference });
   const deposited = subtractAmounts(counted, { cash: left });

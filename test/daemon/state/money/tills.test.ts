@@ -149,6 +149,23 @@ test("a till cannot reverse or pay out spent credit, or pay out more than it hol
   assert.equal(bookedBalance(world), euros(58));
 });
 
+test("change that was put into a machine comes from the accountant, and hides no shortage", () => {
+  const world = createSchool(money(0));
+  world.must({ name: "set-till", by: operator, till: { ...desk, automatic: true } });
+  const count = { name: "close-till", by: operator, till, topped: euros(50), left: euros(44) } as const;
+  world.must({ ...count, id: id(), counted: cash(49) });
+  assert.deepEqual(
+    lines(world).map((row) => [row.till?.act, row.till?.forms?.cash]),
+    [
+      ["returned", euros(50)],
+      ["difference", euros(-1)],
+      ["deposited", euros(-5)],
+      ["counted", undefined],
+    ],
+  );
+  assert.deepEqual([state(world).held.cash, bookedBalance(world)], [euros(44), euros(44)]);
+});
+
 test("a till that may not pay out gives nobody cash, whatever it holds", () => {
   const world = createWithOpenTill();
   pay(world, 10);
