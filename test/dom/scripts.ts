@@ -23,14 +23,17 @@ export async function startApp(path: string, window: object, location: unknown):
   await (await app)(window, location);
 }
 
-/** The window's globals become constants around the app's code. */
+/**
+ * The window's globals become constants around the app's code. That code is a function of its own, because a
+ * minified variable may have the name of a global, such as `gc`.
+ */
 async function compileApp(path: string, window: object): Promise<App> {
   const code = await joinModules(path);
   const globals = [...new Set(code.match(/[\w$]+/g))].filter(
     (name) => name in window && !(name in realm) && name !== "window" && name !== "location",
   );
   const head = `"use strict"; const globalThis = window, { console, ${globals.join(", ")} } = window;`;
-  return runInContext(`async (window, location) => { ${head} { ${code}\n} }`, realm, path);
+  return runInContext(`(window, location) => { ${head} return (async () => { ${code}\n})(); }`, realm, path);
 }
 
 async function joinModules(path: string): Promise<string> {
