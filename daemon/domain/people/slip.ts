@@ -1,5 +1,6 @@
 // A slip lets a person in for the first time: a first password and a link, on paper or by mail. Both lead only to
-// the page on which the person chooses a password.
+// the page on which the person chooses a password, and both end. A code for printers on the slip does not end:
+// like a card, it may be all that its owner ever uses.
 import { dayMs, hourMs } from "../time-units.ts";
 import { isUserActive, type User } from "./user.ts";
 
@@ -21,13 +22,13 @@ export const hasFirstPassword = ({ password }: Pick<User, "password">): boolean 
 export const hasValidSlip = ({ slip }: Pick<User, "slip">, now: number): boolean =>
   slip !== undefined && now < slip.endsAt;
 
-/** Whether a user's code came on a slip that has ended unused. */
-export const hasEndedCode = (user: Pick<User, "slip" | "code">, now: number): boolean =>
-  user.code !== undefined && user.slip?.code === user.code && !hasValidSlip(user, now);
+/** Whether a user's code for printers came on their slip, and would be replaced with it. */
+const hasSlipCode = ({ slip, code }: Pick<User, "slip" | "code">): boolean =>
+  code !== undefined && code === slip?.code;
 
 /** Whether a new slip includes a code for printers. A code that the user has from elsewhere stays. */
-export const takesSlipCode = ({ slip, code }: Pick<User, "slip" | "code">): boolean =>
-  code === undefined || code === slip?.code;
+export const takesSlipCode = (user: Pick<User, "slip" | "code">): boolean =>
+  user.code === undefined || hasSlipCode(user);
 
 /** What a new slip may replace. `password` includes an unused slip. */
 export type SlipReplaces = "nothing" | "slip" | "password";
@@ -60,6 +61,6 @@ export function findSlipObstacle(
   if (user.kind === "guest" || user.visit !== undefined) return "is-guest";
   if (!isUserActive(user, now)) return "is-inactive";
   if (byMail && !user.email) return "no-email";
-  if (hasValidSlip(user, now) && replaces === "nothing") return "has-slip";
+  if ((hasValidSlip(user, now) || hasSlipCode(user)) && replaces === "nothing") return "has-slip";
   return user.password !== undefined && !user.slip && replaces !== "password" ? "has-password" : undefined;
 }

@@ -13,7 +13,7 @@ const body = z.strictObject({
   logins: logins.min(1),
   by: z.enum(["paper", "mail"]).default("paper").describe("Slips in a PDF, or a mail with a link."),
   reset: logins.default([]).describe("The selected users whose password is replaced."),
-  again: z.boolean().default(false).describe("Replace slips and links that are still unused."),
+  again: z.boolean().default(false).describe("Replace slips, their codes and links that still work."),
   codes: z
     .boolean()
     .default(true)

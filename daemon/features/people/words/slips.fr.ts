@@ -13,8 +13,8 @@ export const slips: Translation<typeof english> = {
   "slips.by.mail": "Lien par e-mail",
   "slips.codes": "Ajouter un code pour les imprimantes, à qui n'en a pas",
   "slips.again": {
-    one: "Remplacer {n} fiche ou lien inutilisé. L'ancien ne fonctionnera plus.",
-    other: "Remplacer {n} fiches ou liens inutilisés. Les anciens ne fonctionneront plus.",
+    one: "Remplacer {n} fiche ou lien. L'ancien ne fonctionnera plus, ni son code.",
+    other: "Remplacer {n} fiches ou liens. Les anciens ne fonctionneront plus, ni leurs codes.",
   },
   "slips.reset":
     "Ces personnes ont un mot de passe. Cochez chacune dont le mot de passe doit être annulé maintenant.",
@@ -34,15 +34,15 @@ export const slips: Translation<typeof english> = {
   "slips.one": "Donner une fiche ou un lien",
   "slips.none-with-role": "Avec un rôle, ni fiche ni lien : définissez son mot de passe ici.",
   "slips.renew": "Refaire sa fiche",
-  "slips.renewed": "La nouvelle fiche de {name} est téléchargée. L'ancienne ne marche plus.",
+  "slips.renewed": "La nouvelle fiche de {name} est téléchargée. L'ancienne et son code ne marchent plus.",
   "slips.waiting": "Fiche ou lien à utiliser jusqu'au {day}",
-  "slips.ended": "Sa fiche ou son lien a expiré",
+  "slips.ended": "Son premier mot de passe ou son lien a expiré",
   "slips.why.has-role": "Qui a un rôle reçoit son mot de passe d'un administrateur.",
   "slips.why.has-directory": "La connexion se fait avec le mot de passe de l'annuaire.",
   "slips.why.is-guest": "Les invités reçoivent leur code à leur arrivée.",
   "slips.why.is-inactive": "Le compte a pris fin.",
   "slips.why.no-email": "L'adresse e-mail manque.",
-  "slips.why.has-slip": "Une fiche ou un lien est encore valable.",
+  "slips.why.has-slip": "Une fiche, son code ou un lien est encore valable.",
   "slips.why.has-password": "Un mot de passe existe déjà.",
   "slips.why.unknown": "Personne n'a cet identifiant.",
   "slips.why.too-many": "C'est trop en une fois. Recommencez pour le reste.",
@@ -75,7 +75,7 @@ export const slips: Translation<typeof english> = {
     "Connectez-vous d'abord sur la page web de votre fiche, et choisissez votre mot de passe.",
   "refused.password-of-slip": "Choisissez un autre mot de passe que celui de votre fiche.",
   "refused.slips-not-made":
-    "Le PDF n'a pas pu être créé, et personne ne connaît les nouveaux mots de passe. Refaites les fiches pour moins de personnes, en remplaçant celles qui sont inutilisées.",
+    "Le PDF n'a pas pu être créé, et personne ne connaît les nouveaux mots de passe. Refaites les fiches pour moins de personnes, en remplaçant les précédentes.",
   "refused.slip-needs-mail":
     "Le boîtier ne peut pas envoyer d'e-mail. Vérifiez le serveur de messagerie dans les réglages, ou imprimez des fiches.",
   "cli.help.slips": "Donner des premiers mots de passe sur des fiches, ou envoyer des liens",
@@ -84,7 +84,7 @@ export const slips: Translation<typeof english> = {
   "cli.option.slips-pdf": "Écrire les fiches dans ce nouveau fichier PDF",
   "cli.option.slips-mail": "Envoyer plutôt un lien à chaque personne",
   "cli.option.slips-reset": "Remplacer aussi le mot de passe des personnes nommées",
-  "cli.option.slips-again": "Remplacer les fiches et liens encore inutilisés",
+  "cli.option.slips-again": "Remplacer les fiches, leurs codes et les liens encore valables",
   "cli.option.slips-codes": "Ajouter un code pour les imprimantes ; --no-codes l'omet",
   "cli.option.import-slips":
     "Écrire dans ce nouveau fichier PDF les fiches des personnes de la liste sans mot de passe",

@@ -126,8 +126,8 @@ function withoutSlipCode(view: View, user: User): User {
 
 /**
  * Runs after every decision, so no command can leave a slip with somebody who must not have one. A slip ends with
- * a new password, a role, a directory, or a change of the address that it was mailed to. Its code and its browser
- * stay only if the person has chosen the password.
+ * a new password, a role, a directory, or a change of the address that it was mailed to. Its browser stays only if the
+ * person has chosen the password. Its code may be in daily use, so only a role ends it: others may have seen it.
  */
 export function endUnfitSlips(view: View, { by }: CommandHeader): void {
   for (const { before, after } of listChanges(view, "/q/user/")) {
@@ -136,7 +136,8 @@ export function endUnfitSlips(view: View, { by }: CommandHeader): void {
     const isMisdirected = after.slip.mailed && after.email !== before?.email;
     if (!isReplaced && !isMisdirected && !after.roles?.length && !hasDirectory(view, after)) continue;
     const isChosen = isReplaced && by.kind === "user";
-    const ended = isChosen ? after : { ...withoutSlipCode(view, after), ...signedOut(after) };
+    const kept = after.roles?.length ? withoutSlipCode(view, after) : after;
+    const ended = isChosen ? kept : { ...kept, ...signedOut(after) };
     const { slip: _ended, password, ...rest } = ended;
     view.put(keys.user(after.id), { ...rest, ...(isReplaced ? defined({ password }) : {}) });
   }

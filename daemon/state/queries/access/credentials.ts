@@ -2,7 +2,6 @@
 
 import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import type { UserId } from "#domain/ids.ts";
-import { hasEndedCode } from "#domain/people/slip.ts";
 import { isCardValid, type PrintCode, type User, type UserCard } from "#domain/people/user.ts";
 import { keys, type QueueToken } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -29,10 +28,7 @@ export const credentialQueries: QueryTable<CredentialQueries> = {
   "user-by-card": { answer: userByCard, scope: { filter: userInScope } },
   "user-by-code": {
     answer: (state, query) =>
-      findFirst(query.indexes, (index) => {
-        const user = findActiveUser(state, state.get(keys.code(index))?.user);
-        return user && hasEndedCode(user, state.at) ? undefined : user;
-      }),
+      findFirst(query.indexes, (index) => findActiveUser(state, state.get(keys.code(index))?.user)),
     scope: { filter: userInScope },
   },
   "user-by-token": {

@@ -1,7 +1,7 @@
 // Tests who gets a slip for a first sign-in, and what becomes of its code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findSlipObstacle, hasEndedCode, takesSlipCode } from "#domain/people/slip.ts";
+import { findSlipObstacle, takesSlipCode } from "#domain/people/slip.ts";
 import { buildUser } from "./user-builder.ts";
 
 test("a slip is refused with its reason, and replaces a slip or a password only on request", () => {
@@ -18,6 +18,8 @@ test("a slip is refused with its reason, and replaces a slip or a password only 
     [{ slip: { endsAt: 11 } }, {}, "has-slip"],
     [{ slip: { endsAt: 11 } }, { replaces: "slip" }, undefined],
     [{ slip: { endsAt: 10 }, password: "$slip$" }, {}, undefined],
+    [{ slip: { endsAt: 10, code: "printed" }, code: "printed" }, {}, "has-slip"],
+    [{ slip: { endsAt: 10, code: "printed" }, code: "own" }, {}, undefined],
     [{ password: "hash" }, { replaces: "slip" }, "has-password"],
     [{ password: "hash" }, { replaces: "password" }, undefined],
   ] as const)
@@ -28,16 +30,8 @@ test("a slip is refused with its reason, and replaces a slip or a password only 
     );
 });
 
-test("a slip's code ends with the slip, and a code from elsewhere stays", () => {
+test("a new slip replaces the code of the old one, and a code from elsewhere stays", () => {
   const slip = { endsAt: 10, code: "printed" };
   const users = [{ slip, code: "printed" }, { slip, code: "own" }, {}];
-  assert.deepEqual(
-    users.map((user) => hasEndedCode(user, 9)),
-    [false, false, false],
-  );
-  assert.deepEqual(
-    users.map((user) => hasEndedCode(user, 10)),
-    [true, false, false],
-  );
   assert.deepEqual(users.map(takesSlipCode), [true, false, true]);
 });

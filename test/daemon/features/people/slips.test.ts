@@ -109,7 +109,7 @@ test("wrong initial passwords and wrong sign-in links count as failed attempts",
   );
 });
 
-test("a printed initial password and sign-in link expire after 30 days, and new ones can then be issued", async () => {
+test("a slip's password and link expire after 30 days, but its code works until the slip is replaced on request", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   const preview = (more = {}) => must(site.it.web, "POST /slips/preview", { logins: ["ann"], ...more });
@@ -123,20 +123,23 @@ test("a printed initial password and sign-in link expire after 30 days, and new 
     [(await site.enter(password)).json.code, (await site.follow(link)).json.code],
     ["slip-ended", "slip-ended"],
   );
+  assert.equal(refusalOf(await site.doors.byCode(code, "hall")), undefined);
+  assert.deepEqual(listReasons(await preview()), ["ann has-slip"]);
+  await must(site.it.web, "POST /slips", { logins: ["ann"], again: true });
   assert.equal(refusalOf(await site.doors.byCode(code, "hall")), "sign-in-failed");
-  assert.equal((await preview()).given, 1);
 });
 
-for (const [event, request, body] of [
-  ["getting a role", "PATCH /users/ann", { roles: ["cashier"] }],
-  ["a password from an administrator", "PUT /users/ann/password", { password: chosen }],
+for (const [event, request, body, codeRefusal] of [
+  ["getting a role", "PATCH /users/ann", { roles: ["cashier"] }, "sign-in-failed"],
+  ["a password from an administrator", "PUT /users/ann/password", { password: chosen }, undefined],
 ] as const)
-  test(`${event} invalidates a password slip, its code and its session`, async () => {
+  test(`${event} invalidates a password slip and its session, and ${codeRefusal ? "ends" : "keeps"} its code`, async () => {
     await using site = await startSchool();
     const { password, link } = site.giveSlip();
     const browser = site.browserOf(await site.enter(password));
     await must(site.boss, request, body);
-    assert.deepEqual([site.findAnn().slip, site.findAnn().code], [undefined, undefined]);
+    assert.equal(site.findAnn().slip, undefined);
+    assert.equal(refusalOf(await site.doors.byCode(code, "hall")), codeRefusal);
     assert.equal((await ask(browser, "GET /session")).status, 401);
     assert.deepEqual([(await site.enter(password)).status, (await site.follow(link)).status], [401, 401]);
   });
