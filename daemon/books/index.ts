@@ -32,7 +32,6 @@ import {
   type StatementOptions,
   sumBalances,
 } from "./queries.ts";
-import type { Takings } from "./reports/period-totals.ts";
 import { type NumberedRow, readRowsToReview } from "./reviews/review.ts";
 import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./searches/entry-search.ts";
 import { countPayments, listPaymentIds, type PaymentIdQuery } from "./searches/payments.ts";
@@ -68,7 +67,6 @@ export type {
   EndedJobsQuery,
   Entry,
   StatementOptions,
-  Takings,
   TimelineQuery,
   TimelineRow,
   Verification,

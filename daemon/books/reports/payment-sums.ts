@@ -24,7 +24,10 @@ const scopeSql = `(account IN (SELECT value FROM json_each(:tills, '$.own')) OR 
   "row.json ->> 'department'",
 )})`;
 
-/** Begins with the legs of these accounts, which are few beside a period's jobs. Money that enters one is negative. */
+/**
+ * Begins with the legs of these accounts, which are few beside a period's jobs, and skips those of older rows before
+ * it reads any row. Money that enters one of the accounts is negative.
+ */
 export function sumPayments(books: BooksFile, query: PaymentsQuery): { lines: PaymentLine[]; upTo: number } {
   const { users, departments, department, tills = {}, after = 0 } = query;
   const select = `SELECT account, (SELECT key FROM json_each(row.json, '$.till.forms') WHERE value <> 0) AS form,
@@ -34,6 +37,7 @@ export function sumPayments(books: BooksFile, query: PaymentsQuery): { lines: Pa
     FROM (SELECT * FROM leg WHERE account GLOB 'till.*' UNION ALL SELECT * FROM leg WHERE account IN (${accountsSql})) AS leg
       CROSS JOIN row ON row.seq = leg.seq
     WHERE currency = 'money' AND amount <> 0 AND kind IN ('top-up', 'adjustment') AND ${buildRangeSql("row", "seq")}
+      AND leg.seq >= (SELECT min(+seq) FROM row WHERE at >= :from AND at < :to)
       ${users ? `AND ${scopeSql}` : ""}
       ${department === undefined ? "" : "AND row.json ->> 'department' = :department"}
     GROUP BY account, form ORDER BY taken DESC, account, form`;

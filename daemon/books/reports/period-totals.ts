@@ -1,4 +1,4 @@
-// Sums of a period: jobs, pages, charges and payments.
+// Sums of a period: jobs, pages and charges.
 import type { UserId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { type ExplainedPaper, toExplainedPaper } from "#domain/printers/unexplained-pages.ts";
@@ -13,8 +13,6 @@ export interface Takings {
   readonly color: number;
   /** Charges minus the period's refunds; can be negative. */
   readonly charged: number;
-  /** Payments, less the change that coin acceptors gave. */
-  readonly paidIn: number;
 }
 
 /**
@@ -46,9 +44,7 @@ export function sumTakings(books: BooksFile, from: number, to: number, users?: r
   const found = books.guard(() =>
     books.database
       .prepare(
-        `SELECT count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color,
-           (SELECT sum(json ->> '$.legs[0].amount') FROM row
-            WHERE (+kind = 'top-up' OR (+kind = 'adjustment' AND +id GLOB 'coin.*')) AND ${where}) AS paidIn
+        `SELECT count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color
          FROM ${buildPagesSql(where)}`,
       )
       .get(values),
@@ -59,6 +55,5 @@ export function sumTakings(books: BooksFile, from: number, to: number, users?: r
     mono: number("impressions") - number("color"),
     color: number("color"),
     charged: sumCharges(books, { where, values }),
-    paidIn: number("paidIn"),
   };
 }

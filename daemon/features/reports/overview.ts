@@ -1,9 +1,9 @@
 // Sums the pages and money of the last days, and this month's cost against the same month of last year. Days
 // are those of the local time zone.
-import type { Takings } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import { addDays, daysBetween, firstDayOfNextSpan } from "#domain/calendar.ts";
-import { costOf, pagesOf } from "#domain/reports/report.ts";
+import { costOf, type PaymentsQuery, pagesOf } from "#domain/reports/report.ts";
+import { sumBy } from "#domain/sum.ts";
 import { hourMs, minuteMs } from "#domain/time-units.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import { dayAt, lastDays } from "#runtime/days.ts";
@@ -26,7 +26,7 @@ interface Costs {
 const cacheKeyOf = ({ scope }: OverviewSources, day: string): string => JSON.stringify([day, scope?.reach]);
 
 export class Overview {
-  readonly #takings = new RecentResults<Takings>();
+  readonly #days = new RecentResults<DayView>();
   readonly #costs = new RecentResults<Costs>();
 
   /** Returns the sums of the last `count` days, today included. */
@@ -34,25 +34,28 @@ export class Overview {
     const now = core.clock.now();
     const days: DayView[] = [];
     for (const { day, from, to } of lastDays(now, count, core.zone)) {
-      const read = () => core.books.takings(from, to);
-      const takings = await (to > now
-        ? read()
-        : this.#takings.get(core.clock, cacheKeyOf(core, day), pastDayCacheMs, read));
-      days.push({ day, from, ...takings });
+      const read = async () => ({
+        day,
+        from,
+        ...(await core.books.takings(from, to)),
+        paidIn: await sumPaidIn(core, { from, to }),
+      });
+      days.push(
+        await (to > now ? read() : this.#days.get(core.clock, cacheKeyOf(core, day), pastDayCacheMs, read)),
+      );
     }
     return days;
   }
 
   /** The month's figures are always fresh. Only the curves come from cached days. */
   async readMonth(core: OverviewSources): Promise<MonthView> {
-    const { clock, zone, books } = core;
+    const { clock, zone } = core;
     const today = dayAt(clock.now(), zone);
     const month = today.slice(0, 7);
     const days = listDaysOf(month);
     const first = `${month}-01`;
     const sums = await sumCosts(core, first, addDays(today, 1));
-    const { from, to } = toTimeRange(core, { from: first, to: today });
-    const { paidIn } = await books.takings(from, to);
+    const paidIn = await sumPaidIn(core, toTimeRange(core, { from: first, to: today }));
     const past = await this.#addUp(core, days.slice(0, days.indexOf(today)), pastDayCacheMs);
     const monthBefore = `${Number(month.slice(0, 4)) - 1}${month.slice(4)}`;
     const before = await this.#addUp(core, listDaysOf(monthBefore), lastYearCacheMs);
@@ -84,6 +87,10 @@ function listDaysOf(month: string): string[] {
     addDays(first, n),
   );
 }
+
+/** Returns the total of the report of takings: the money taken, less change and refunds. */
+const sumPaidIn = async ({ books }: OverviewSources, period: PaymentsQuery): Promise<number> =>
+  sumBy((await books.paymentSums(period)).lines, ({ taken, returned }) => taken - returned);
 
 /** Sums the days from `first` up to but not including `next`, with the query that reports use. */
 async function sumCosts(

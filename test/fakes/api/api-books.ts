@@ -5,6 +5,7 @@ import { BookReview } from "#books/index.ts";
 import { readJournalYear } from "#books/journal-year.ts";
 import { BooksFile } from "#books/ledger-database.ts";
 import { listMeterReadings, sumMeterPeriods } from "#books/reports/meter-readings.ts";
+import { sumPayments } from "#books/reports/payment-sums.ts";
 import type { ReviewedBooks, ReviewParts } from "#books/reviews/review.ts";
 import { createChangeFilter } from "#books/searches/change-search.ts";
 import { listSuspendedRows } from "#books/searches/suspense.ts";
@@ -195,7 +196,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     report: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
     transactions: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
-    paymentSums: async () => ({ lines: [], upTo: world.rows.length }),
+    paymentSums: async (query) => readFromLedger(world, (file) => sumPayments(file, query)),
     alerts: async () => ({ alerts: [], count: 0, upTo: world.rows.length, at: 0 }),
     deviceAlerts: async () => ({ devices: [], upTo: world.rows.length, at: 0 }),
     journalYear: async (month) => readFromLedger(world, (file) => readJournalYear(file, month)),
@@ -221,16 +222,11 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       const jobs = within.filter((row): row is JobRow => row.kind === "job" && row.impressions > 0);
       const sum = (of: (row: JobRow) => number): number => jobs.reduce((total, row) => total + of(row), 0);
       const color = sum((row) => row.impressionsColor);
-      const paidIn = within.reduce(
-        (total, row) => total + (row.kind === "top-up" ? (row.legs[0]?.amount ?? 0) : 0),
-        0,
-      );
       return {
         jobs: jobs.length,
         mono: sum((row) => row.impressions) - color,
         color,
         charged: sum((row) => row.charged),
-        paidIn,
       };
     },
     printed: async (printers, from) =>

@@ -3,6 +3,7 @@
 import type { BooksFile } from "#books/ledger-database.ts";
 import { readBudgetUse } from "#books/reports/budget-use.ts";
 import { listBudgetLines } from "#books/reports/cost-queries.ts";
+import { sumPayments } from "#books/reports/payment-sums.ts";
 import { sumTakings } from "#books/reports/period-totals.ts";
 import { computeReport, computeTransactionsReport, toRowRange } from "#books/reports/report-queries.ts";
 import { listSuspendedRows } from "#books/searches/suspense.ts";
@@ -20,6 +21,7 @@ export function readReports(books: BooksFile, { start: from, end: to }: Period):
     transactions: computeTransactionsReport(books, { from, to }).lines,
     suspended: listSuspendedRows(books, []),
     takings: sumTakings(books, from, to),
+    payments: sumPayments(books, { from, to }).lines,
     budgets: budgets.map((line) => ({ ...line, ...readBudgetUse(books, line.key as AccountId, from) })),
   };
 }

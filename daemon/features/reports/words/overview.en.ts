@@ -110,7 +110,7 @@ export const overview = {
   "home.month.against": "against this date last year",
   "home.month.pages": "Pages",
   "home.month.color": "In colour",
-  "home.month.paid-in": "Payments taken",
+  "home.month.paid-in": "Takings",
   "home.working": "{working} of {total} working",
   "verify.running": "{rows} of {of} entries checked.",
   "verify.leave": "You can leave this page, the check continues.",

@@ -123,7 +123,7 @@ export const overview: Translation<typeof english> = {
   "home.month.against": "par rapport à l'an dernier",
   "home.month.pages": "Pages",
   "home.month.color": "En couleur",
-  "home.month.paid-in": "Encaissé",
+  "home.month.paid-in": "Recettes",
   "home.working": "{working} en service sur {total}",
   "verify.running": "{rows} mouvements vérifiés sur {of}.",
   "verify.leave": "Vous pouvez quitter cette page, la vérification continue.",

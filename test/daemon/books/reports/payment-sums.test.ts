@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";
 import { sumPayments } from "#books/reports/payment-sums.ts";
-import { sumTakings } from "#books/reports/period-totals.ts";
-import type { PrinterName } from "#domain/ids.ts";
+import type { PrinterName, UserId } from "#domain/ids.ts";
+import { money } from "#domain/money/money.ts";
+import { Overview } from "#features/reports/overview.ts";
+import { voucherIndex } from "#features/vouchers/index.ts";
 import { sortTillsBySite } from "#http/till-sites.ts";
 import { hall, startWalkUp } from "#test/daemon/features/terminals/walk-up-fixture.ts";
 
@@ -25,12 +27,34 @@ async function payAndLeave(t: TestContext) {
   return { ...box, books };
 }
 
-test("coins that a hopper did not give are no payment, and the home page deducts the change", async (t) => {
+test("coins that a hopper did not give are no payment", async (t) => {
   const { books } = await payAndLeave(t);
   assert.deepEqual(sumPayments(books, period).lines, [
     { account: "till.coins-hall", form: "cash", payments: 1, taken: 10_000, returned: 2_000 },
   ]);
-  assert.equal(sumTakings(books, period.from, period.to).paidIn, 8_000);
+});
+
+test("the home page's takings are the money kept: a voucher for change counts once, and a refund is deducted", async (t) => {
+  const { running, world, by, text } = await payAndLeave(t);
+  const { core } = running();
+  const readTakings = async () => [
+    (await new Overview().readMonth(core)).paidIn,
+    (await new Overview().listDays(core, 1))[0]?.paidIn,
+  ];
+  // The fixture begins with a payment of 5.00.
+  assert.deepEqual(await readTakings(), [58_000, 58_000]);
+  const user = "u-reader" as UserId;
+  world.must({ name: "add-user", by, user, login: "reader", displayName: "Reader", limited: true });
+  const code = /\d{4}-\d{4}-\d{4}/.exec(text())?.[0] ?? assert.fail(text());
+  world.must({
+    name: "redeem-voucher",
+    by,
+    user,
+    voucher: voucherIndex(core.secrets, code.replaceAll("-", "")),
+  });
+  assert.deepEqual(await readTakings(), [58_000, 58_000]);
+  world.must({ name: "pay-out", by, user, amount: money(3_000), reason: "At the desk" });
+  assert.deepEqual(await readTakings(), [55_000, 55_000]);
 });
 
 test("a till's takings count for the site where it stands, whoever paid", async (t) => {

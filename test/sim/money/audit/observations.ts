@@ -9,7 +9,7 @@ import type { Job } from "#domain/jobs/job.ts";
 import type { ClosedMonth } from "#domain/money/closed-month.ts";
 import type { MoneyRow, Row } from "#domain/money/ledger.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import type { ReportLine, ReportResult } from "#domain/reports/report.ts";
+import type { PaymentLine, ReportLine, ReportResult } from "#domain/reports/report.ts";
 import type { Command, Outcome } from "#state/commands.ts";
 
 /** A committed command with the rows that it wrote. */
@@ -73,6 +73,7 @@ export interface Reports {
   readonly jobs: readonly (ReportResult & { readonly by: "user" | "department" | "activity" })[];
   readonly transactions: readonly ReportLine[];
   readonly takings: Takings;
+  readonly payments: readonly PaymentLine[];
   /** What is in suspense today. */
   readonly suspended: readonly SuspendedRow[];
   /** A budget's spenders are those from `from` until today. */

@@ -68,9 +68,16 @@ export class ReportCheck implements Check {
       this.#expect(`${field} of ${line}`, shown?.[field] ?? 0, due[field]);
   }
 
-  #checkTransactions({ transactions, takings }: Reports, rows: readonly MoneyRow[]): void {
+  #checkTransactions({ transactions, takings, payments: lines }: Reports, rows: readonly MoneyRow[]): void {
     const payments = sum(rows.filter(({ kind }) => kind === "top-up").map(paidIn));
-    this.#expect("the payments of the period", takings.paidIn, payments);
+    const moneyLegs = rows
+      .filter(({ kind }) => kind === "top-up" || kind === "adjustment")
+      .flatMap(({ legs }) => legs.filter(({ account }) => /^(till\..*|cash|online|payouts)$/.test(account)));
+    this.#expect(
+      "the takings of the period",
+      sum(lines.map(({ taken, returned }) => taken - returned)),
+      sum(moneyLegs.map(({ amount }) => -amount)),
+    );
     this.#expect("the charges of the period", takings.charged, sumCosts(rows.filter(isForPages)).charged);
     this.#expect("the transactions of kind top-up", sumLines(transactions, "top-up"), payments);
     for (const kind of ["charge", "refund", "adjustment"]) {
