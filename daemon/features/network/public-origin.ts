@@ -25,8 +25,11 @@ export function publicOrigin(parts: LinkParts & Pick<NetworkContext, "certificat
   return linkOrigin(parts, replaceUrlHost(ownOrigin(parts), publicName));
 }
 
-/** Returns the origin for a link that must reach this very box: `wanted`, unless that may lead to another. */
-export function boxOrigin(parts: LinkParts, wanted = ownOrigin(parts)): string {
+/**
+ * Returns the origin for a link that must reach this very box: `wanted`, by default that of any other link, unless
+ * it may lead to another box.
+ */
+export function boxOrigin(parts: LinkParts, wanted = linkOrigin(parts)): string {
   if (!isPublicHost(parts, new URL(wanted).hostname)) return wanted;
   const boxes = parts.accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   if (boxes.length <= 1) return linkOrigin(parts);

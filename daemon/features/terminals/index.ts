@@ -68,7 +68,11 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     clock,
     asksSecondFactor: () => config.people.secondFactor,
   });
-  const walkUps = new WalkUpPoints({ ...core, ...needs, origin: () => boxOrigin({ ...core, ...needs }) });
+  const walkUps = new WalkUpPoints({
+    ...core,
+    ...needs,
+    origin: (reach) => (reach === "this-box" ? boxOrigin : linkOrigin)({ ...core, ...needs }),
+  });
   shutdown.add("photocopies without an account", () => walkUps.stop());
   const terminalSessions = new TerminalSessionLog(clock);
   const running = new RunningTerminals({

@@ -16,8 +16,8 @@ export interface EndingParts extends Pick<Core, "accounting" | "books" | "secret
   readonly copiers: Pick<Copiers, "settle">;
   /** Resolves once the ledger has all that is booked. */
   readonly ledgerCaughtUp: () => Promise<void>;
-  /** The origin of links that must reach this box. */
-  readonly origin: () => string;
+  /** The origin of a link. Any box shows a receipt, but only this one opens its copier. */
+  readonly origin: (reach: "any-box" | "this-box") => string;
 }
 
 interface Leaver extends LeavingVisitor {
@@ -44,7 +44,7 @@ export async function settleVisit(parts: EndingParts, leaver: Leaver): Promise<V
   if (!(await paymentDevices.giveChange(terminal, user, due)).isWhole) return undefined;
   const rows = { user, changeFrom, count: await countRows(parts, user) };
   const receipt = buildVisitReceipt(parts, rows);
-  const link = `${parts.origin()}/guest?receipt#${createReceiptKey(parts, rows)}`;
+  const link = `${parts.origin("any-box")}/guest?receipt#${createReceiptKey(parts, rows)}`;
   const kept = returnableCredit(parts, user);
   return defined({ receipt: receipt && { ...receipt, link }, kept: kept > 0 ? kept : undefined });
 }

@@ -16,15 +16,16 @@ function createBox(publicAddress: string) {
   return { ...deps, addresses: () => ({ ipp: "", http: "", https: own }) };
 }
 
-test("the public address replaces the box's and the request's, except in a link to one box", () => {
+test("the public address replaces the box's and the request's, except in a link back to the box that was asked", () => {
   const listOrigins = (box: ReturnType<typeof createBox>) => [
     linkOrigin(box),
     linkOrigin(box, asked),
     publicOrigin(box),
     boxOrigin(box, asked),
+    boxOrigin(box),
   ];
-  assert.deepEqual(listOrigins(createBox("")), [own, asked, undefined, asked]);
-  assert.deepEqual(listOrigins(createBox(chosen)), [chosen, chosen, chosen, asked]);
+  assert.deepEqual(listOrigins(createBox("")), [own, asked, undefined, asked, own]);
+  assert.deepEqual(listOrigins(createBox(chosen)), [chosen, chosen, chosen, asked, chosen]);
 });
 
 test("the public address passes its test only if the place's own pages answer there", async () => {

@@ -90,7 +90,7 @@ function startTerminal({ it, clock, copiers }: Awaited<ReturnType<typeof startCo
     walkUpVisits,
     paymentDevices,
     takesPhones: () => true,
-    origin: () => "https://quoin.example",
+    origin: (reach) => `https://${reach}.example`,
     ledgerCaughtUp: async () => undefined,
   });
   const devices: Partial<TerminalService> = {

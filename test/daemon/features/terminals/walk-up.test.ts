@@ -30,7 +30,9 @@ test("2.00 in and six copies at 0.15 give 1.10 back and a receipt, in two touche
   await shows(/Your change €1\.10 Receipt, ref\. \d+ 6 pages €0\.90/);
   assert.deepEqual([machine.given * 5, machine.isOpen], [110, false]);
   const screen = running().terminal.screen();
-  const key = (screen.state === "receipt" && screen.ending?.receipt?.link.split("#")[1]) || "";
+  const link = (screen.state === "receipt" && screen.ending?.receipt?.link) || "";
+  const [page, key = ""] = link.split("#");
+  assert.equal(page, "https://any-box.example/guest?receipt");
   const { json } = await call("POST", "visits/receipt", { key });
   assert.deepEqual([json.pages, json.total, json.returned], [6, 9_000, 11_000]);
   assert.equal((await call("POST", "visits/receipt", { key: key.replace("~0~", "~1~") })).status, 404);
@@ -136,7 +138,8 @@ test("a phone opens the copier once it has paid and the terminal is free, and ke
   await shows(/€0\.70 stays on your phone/);
   assert.equal(machine.given * 5, 10);
 
-  const ticket = point.offer?.phone?.split("=")[1] ?? "";
+  const [page, ticket = ""] = point.offer?.phone?.split("=") ?? [];
+  assert.equal(page, "https://this-box.example/guest?copy");
   assert.equal(readCopierTicket(core, ticket), "hall");
   assert.equal(readCopierTicket(core, ticket.replace("hall", "cdi")), undefined);
   clock.advance(30 * 60_000);
