@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "#domain/ids.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { afterRequest, isRefusal } from "#domain/refusal.ts";
 import { hall } from "../state/school.ts";
 import { amelie, asAmelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
@@ -54,11 +54,11 @@ test("an offline box honours earlier print approvals, accepts no new ones and fo
   await place.cut();
   await place.settle(await place.reserve("early"), 3);
   await place.accept("late");
+  const awaited = { refused: "rule-approval-awaited", with: { manager: "Martin", cutOff: 1 } };
+  const first = await place.release("late");
+  assert.deepEqual(isRefusal(first) && afterRequest(first), awaited, "what the one who asks reads at once");
   await ask("late");
-  assert.deepEqual(await place.release("late"), {
-    refused: "rule-approval-awaited",
-    with: { manager: "Martin", cutOff: 1 },
-  });
+  assert.deepEqual(await place.release("late"), awaited);
   assert.partialDeepStrictEqual(await approve("late"), { refused: "box-cut-off" });
   assert.equal(countMails(), 1);
   await place.heal();

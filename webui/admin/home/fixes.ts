@@ -8,4 +8,5 @@ export type FindFix = (code: string, subject?: string) => FixLink | undefined;
 export const FindFixContext = createContext<FindFix>(() => undefined);
 
 /** Says whether a fix's page changes only the box that serves it, and so cannot fix another box. */
-export const isLocalFix = (fix: FixLink | undefined): boolean => fix?.at === "/admin/certificate";
+export const isLocalFix = (fix: FixLink | undefined): boolean =>
+  fix?.at === "/admin/certificate" || fix?.at === "/admin/network";

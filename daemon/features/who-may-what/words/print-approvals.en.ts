@@ -12,12 +12,12 @@ export const printApprovals = {
   "refused.rule-approval-over": "This request was already answered or withdrawn.",
   "refused.rule-approver-missing": "Nobody can approve this print. Ask your administrator.",
   "message.approval.asked": {
-    one: "{name} asks to print {n} page[[, {amount}]].",
-    other: "{name} asks to print {n} pages[[, {amount}]].",
+    one: "{name} asks to print {n} page[[, at most {amount}]].",
+    other: "{name} asks to print {n} pages[[, at most {amount}]].",
   },
   "message.approval.asked.color": {
-    one: "{name} asks to print {n} page in colour[[, {amount}]].",
-    other: "{name} asks to print {n} pages with colour[[, {amount}]].",
+    one: "{name} asks to print {n} page in colour[[, at most {amount}]].",
+    other: "{name} asks to print {n} pages with colour[[, at most {amount}]].",
   },
   "message.approval.awaited": "“{title}” is waiting for approval from {name}.",
   "message.approval.approved": "{name} approved “{title}”.",

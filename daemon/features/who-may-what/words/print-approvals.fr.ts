@@ -12,12 +12,12 @@ export const printApprovals = {
   "refused.rule-approver-missing":
     "Personne ne peut accepter cette impression. Demandez à votre administrateur.",
   "message.approval.asked": {
-    one: "{name} demande à imprimer {n} page[[, {amount}]].",
-    other: "{name} demande à imprimer {n} pages[[, {amount}]].",
+    one: "{name} demande à imprimer {n} page[[, au plus {amount}]].",
+    other: "{name} demande à imprimer {n} pages[[, au plus {amount}]].",
   },
   "message.approval.asked.color": {
-    one: "{name} demande à imprimer {n} page en couleur[[, {amount}]].",
-    other: "{name} demande à imprimer {n} pages avec de la couleur[[, {amount}]].",
+    one: "{name} demande à imprimer {n} page en couleur[[, au plus {amount}]].",
+    other: "{name} demande à imprimer {n} pages avec de la couleur[[, au plus {amount}]].",
   },
   "message.approval.awaited": "« {title} » : accord demandé à {name}.",
   "message.approval.approved": "{name} a accepté « {title} ».",

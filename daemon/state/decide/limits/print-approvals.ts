@@ -127,12 +127,12 @@ export function checkApproved(
   }
   const names = missing.map(({ approver, owner }) => nameApprover(view, approver, owner));
   if (names.includes(undefined)) return refuse("rule-approver-missing");
-  const manager = names.join(", ");
-  if (missing.every(({ request }) => request))
-    return refuse("rule-approval-awaited", { manager, ...(view.isAlone ? { cutOff: 1 } : {}) });
+  // Both refusals have the same facts, because `afterRequest` turns one into the other.
+  const facts = { manager: names.join(", "), ...(view.isAlone ? { cutOff: 1 } : {}) };
+  if (missing.every(({ request }) => request)) return refuse("rule-approval-awaited", facts);
   return countRequests(job) >= maxRequestsPerJob
     ? refuse("rule-approval-declined")
-    : refuse("rule-approval-needed", { manager });
+    : refuse("rule-approval-needed", facts);
 }
 
 /** Prices the print that a yes is asked for: the owner's own, or an order if they may not print it themselves. */

@@ -108,7 +108,9 @@ test("a colour print waits for approval by a teacher, who gets one mail that omi
     [ask(world), ask(world), release(world, { by })],
     ["done", "done", "rule-approval-awaited"],
   );
-  assert.deepEqual(listMails(world), [["u-martin", "Amélie asks to print 2 pages with colour, €0.40."]]);
+  assert.deepEqual(listMails(world), [
+    ["u-martin", "Amélie asks to print 2 pages with colour, at most €0.40."],
+  ]);
   assert.equal(answer(world, "martin", { reason: "Nice poster" }), "done");
   assert.deepEqual(listMessages(world), ["MARTIN approved “title of j1”. Message: Nice poster"]);
   assert.partialDeepStrictEqual(world.rows.at(-1), {
