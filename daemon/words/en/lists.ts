@@ -12,6 +12,7 @@ export const lists = {
   "page.undo": "Undo",
   "page.amount.unclear": "“{typed}”: {one} or {other}?",
   "page.amount.wrong": "Type an amount, like 5.00",
+  "page.date.incomplete": "Complete the date or time",
   "table.filter": "Filter the list",
   "table.columns": "Choose columns",
   "table.csv": "Download as CSV",

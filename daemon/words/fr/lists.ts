@@ -14,6 +14,7 @@ export const lists: Translation<typeof english> = {
   "page.undo": "Annuler",
   "page.amount.unclear": "« {typed} » : {one} ou {other} ?",
   "page.amount.wrong": "Tapez un montant, par exemple 5,00",
+  "page.date.incomplete": "Complétez la date ou l'heure",
   "table.filter": "Filtrer la liste",
   "table.columns": "Choisir les colonnes",
   "table.csv": "Télécharger en CSV",

@@ -61,6 +61,46 @@ test("a pasted user list with no header row is imported once the administrator s
   await pictures("any-list-year");
 });
 
+test("a new school year takes its leavers' last day without an hour, and stops at a half-typed day", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.client.call("POST /api/v1/users", { body: { login: "leaver", name: "Jean Le Goff" } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "leaver" },
+    body: { groups: ["terminale"] },
+  });
+  const { page, picture } = await consoleOn("/admin/school-year");
+  await page.getByLabel("Ou collez une liste").fill("login;classe\nstayer;TLE");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByRole("combobox", { name: "Groupe", exact: true }).fill("terminale");
+  const lastDay = page.getByLabel("Les partants restent jusqu'au");
+  const look = page.getByRole("button", { name: "Voir ce qui change" });
+  const begin = page.getByRole("button", { name: "Faire la rentrée" });
+  await look.click();
+  await page.getByText("Départs : 0").waitFor();
+
+  await lastDay.pressSequentially("0909");
+  await page.getByRole("heading", { level: 1 }).click();
+  await page.getByText("Complétez la date ou l'heure").waitFor();
+  await begin.click();
+  assert.equal(await page.evaluate<string>("document.activeElement.type"), "date");
+  await picture("year-half-typed", true);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("year-half-typed-phone", true);
+  await page.setViewportSize({ width: 1280, height: 800 });
+
+  await lastDay.fill("2099-09-09");
+  await look.click();
+  await page.getByText("Départs : 1").waitFor();
+  await begin.click();
+  await page.getByText(/La rentrée est faite/).waitFor();
+  const { endsAt } = await box.quoin("user", "show", "leaver");
+  const { zone } = await box.client.call("GET /api/v1/overview", {});
+  assert.equal(new Date(Number(endsAt)).toLocaleString("sv", { timeZone: zone }), "2099-09-10 00:00:00");
+});
+
 test("the console previews how a synced user list is read before importing it", {
   skip,
   timeout,

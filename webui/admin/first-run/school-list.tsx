@@ -5,6 +5,7 @@ import type { SchoolView } from "#features/first-run/routes/first-run.ts";
 import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import type { SlipResult } from "#features/people/routes/slips.ts";
 import { useAction } from "#shared/actions.ts";
+import { ifFieldsAreReadable } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { ChosenList } from "../lists/chosen-list.tsx";
@@ -76,11 +77,15 @@ export function SchoolList({ list, isStaffOnly, school, back, skip, finish }: Pr
               variant="default"
               disabled={isBlocked}
               loading={isPending && !variables}
-              onClick={() => mutate(false)}
+              onClick={ifFieldsAreReadable(() => mutate(false))}
             >
               {say("first-run.list.without")}
             </Button>
-            <Button disabled={isBlocked} loading={isPending && variables} onClick={() => mutate(true)}>
+            <Button
+              disabled={isBlocked}
+              loading={isPending && variables}
+              onClick={ifFieldsAreReadable(() => mutate(true))}
+            >
               {preview.added === countPeople(preview)
                 ? say("first-run.list.create", { n: preview.added })
                 : say("first-run.list.update")}

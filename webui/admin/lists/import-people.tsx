@@ -6,6 +6,7 @@ import type { ImportPreview } from "#features/lists/routes/imports.ts";
 import { useAction, useApiAction, useToast } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
+import { ifFieldsAreReadable } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -165,7 +166,7 @@ function ImportSummary({
           leftSection={<IconUsersPlus aria-hidden />}
           disabled={!isReady || added + changed + credited === 0}
           loading={isPending && !variables}
-          onClick={() => mutate(false)}
+          onClick={ifFieldsAreReadable(() => mutate(false))}
         >
           {credit && importing.isReady && added + changed === 0
             ? say("import.credit.go", { amount: money(credit.booked) })
@@ -175,7 +176,7 @@ function ImportSummary({
           variant="default"
           disabled={!isReady || added + changed + unchanged === 0}
           loading={isPending && variables}
-          onClick={() => mutate(true)}
+          onClick={ifFieldsAreReadable(() => mutate(true))}
         >
           {say("slips.after-import")}
         </Button>

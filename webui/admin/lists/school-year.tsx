@@ -1,18 +1,18 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
-import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useDebouncedValue, useDidUpdate } from "@mantine/hooks";
 import { useState } from "react";
 import type { SchoolYearPreview } from "#features/lists/routes/school-year.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
-import { ActionButton } from "#shared/buttons.tsx";
 import { useFields } from "#shared/forms/fields.ts";
+import { ifFieldsAreReadable, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
-import { useWords } from "#shared/languages/words.tsx";
+import { useWords, useZone } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { startOfNextDay } from "#shared/time-zone.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
-import { ExpiryInput } from "../parts/inputs/expiry-input.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import { ApprovalNotice, RefusedRows } from "../parts/lists/list-preview.tsx";
@@ -28,7 +28,8 @@ import { ListedPeople } from "./listed-people.tsx";
 
 interface SchoolYearOptions {
   readonly group: string;
-  readonly leave?: number | undefined;
+  /** The leavers' last day, to whose end they can print. */
+  readonly lastDay?: string;
   readonly amount?: number | undefined;
   readonly until?: string;
   readonly pages?: number | string;
@@ -38,9 +39,12 @@ interface SchoolYearOptions {
 const lacksExpiry = ({ amount, until = "" }: SchoolYearOptions): boolean => Boolean(amount) && until === "";
 
 /** Builds the query from the fields that are filled in. */
-const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions): Record<string, string> => ({
+const toQuery = (
+  { group, lastDay = "", amount, until = "", pages }: SchoolYearOptions,
+  zone: string | undefined,
+): Record<string, string> => ({
   group,
-  ...(leave === undefined ? {} : { leave: String(leave) }),
+  ...(lastDay === "" ? {} : { leave: String(startOfNextDay(zone, lastDay)) }),
   ...(amount && until !== "" ? { amount: String(amount), until } : {}),
   ...(pages ? { pages: String(pages) } : {}),
 });
@@ -61,7 +65,12 @@ function ChoiceFields({ choices, updateChoices }: ChoiceFieldsProps) {
         value={choices.group}
         change={(group) => updateChoices({ group })}
       />
-      <ExpiryInput {...labelled("year.leave")} change={(leave) => updateChoices({ leave })} />
+      <TextField
+        type="date"
+        {...labelled("year.leave")}
+        value={choices.lastDay ?? ""}
+        change={(lastDay) => updateChoices({ lastDay })}
+      />
       <Allowed to="prices.change">
         <NumberInput
           label={say("year.pages")}
@@ -73,12 +82,13 @@ function ChoiceFields({ choices, updateChoices }: ChoiceFieldsProps) {
       </Allowed>
       <Allowed to="money.shown">
         <MoneyInput label={say("year.amount")} onAmount={(amount) => updateChoices({ amount })} />
-        <TextInput
+        <TextField
           type="date"
           label={say("year.until")}
           required={Boolean(choices.amount)}
           error={lacksExpiry(choices) && say("year.until.needed")}
-          onChange={(event) => updateChoices({ until: event.currentTarget.value })}
+          value={choices.until ?? ""}
+          change={(until) => updateChoices({ until })}
         />
       </Allowed>
     </SimpleGrid>
@@ -89,15 +99,13 @@ export function SchoolYearPage() {
   const { say } = useWords();
   const form = useFields<SchoolYearOptions>({ group: "" });
   const choices = form.values;
+  const year = toQuery(choices, useZone());
   const [list, setList] = useState<Blob>();
   const [reading, setReading] = useState<ReadingQuery>({});
   const [shown, setShown] = useState<SchoolYearPreview>();
   const preview = useAction(
     ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
-      uploadList("POST /api/v1/school-year/preview", file, {
-        ...query,
-        ...toQuery(choices),
-      }),
+      uploadList("POST /api/v1/school-year/preview", file, { ...query, ...year }),
     { refetch: false },
   );
   const read = (query: ReadingQuery): void => {
@@ -126,7 +134,7 @@ export function SchoolYearPage() {
             <Button
               disabled={!list || choices.group.trim() === "" || lacksExpiry(choices)}
               loading={preview.isPending}
-              onClick={() => read(reading)}
+              onClick={ifFieldsAreReadable(() => read(reading))}
             >
               {say("year.try")}
             </Button>
@@ -138,7 +146,7 @@ export function SchoolYearPage() {
           <ChangesPreview
             list={list}
             query={reading}
-            year={toQuery(choices)}
+            year={year}
             preview={shown}
             change={read}
             isCurrent={preview.isSuccess}
@@ -227,15 +235,15 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
             </Button>
           )
         ) : (
-          <ActionButton
-            action={begin}
-            variant="filled"
+          <Button
+            loading={begin.isPending}
+            onClick={ifFieldsAreReadable(() => begin.mutate())}
             disabled={
               !isReady || preview.needsColumns || (preview.credit !== undefined && !isComplete(choice))
             }
           >
             {say("year.begin")}
-          </ActionButton>
+          </Button>
         )}
         {begin.data && !undo.data && <SlipsButton label={say("slips.title")} logins={begin.data.logins} />}
         {(begin.data || undo.data) && (

@@ -35,7 +35,6 @@ export function PrinterReadings({ printer }: { readonly printer: string }) {
       <Group align="flex-end" gap="sm">
         <TextField
           type="date"
-          max="9999-12-31"
           mr="auto"
           label={say("meter.up-to")}
           value={day ?? last?.day ?? ""}

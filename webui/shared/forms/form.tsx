@@ -11,7 +11,14 @@ import {
   TextInput,
   type TextInputProps,
 } from "@mantine/core";
-import { createContext, type ReactNode, type RefAttributes, useContext } from "react";
+import {
+  createContext,
+  type MouseEvent,
+  type ReactNode,
+  type RefAttributes,
+  useContext,
+  useState,
+} from "react";
 import type { Action } from "../actions.ts";
 import { useWords } from "../languages/words.tsx";
 import { ProblemNotice } from "../layout/states.tsx";
@@ -94,6 +101,19 @@ export function FormFoot({ label, otherError, cancel, row, children, ...button }
   );
 }
 
+/**
+ * Returns the click handler of a button that acts on fields outside a {@link Form}. A half-typed date or a mistyped
+ * amount reads as an empty field, so the handler points at such a field instead, as a form does.
+ */
+export const ifFieldsAreReadable =
+  (act: () => void) =>
+  ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    const fields = (currentTarget.closest("[role=dialog]") ?? document).querySelectorAll("input");
+    const unreadable = [...fields].find(({ validity }) => validity.badInput || validity.customError);
+    if (unreadable) unreadable.reportValidity();
+    else act();
+  };
+
 /** What every field takes. `form.bind(name)` provides it. */
 export interface Bound<Value> {
   readonly value: Value;
@@ -108,16 +128,33 @@ interface TextFieldProps extends Omit<TextInputProps, "value">, Bound<string> {
 
 export const verbatim = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
 
-/** A line of text. If it is bound to a name that the form's route has too, it takes that field's limit. */
+/** Without these, a browser takes years of six digits, which no page can read. */
+const latestByType: Readonly<Record<string, string>> = {
+  date: "9999-12-31",
+  "datetime-local": "9999-12-31T23:59",
+};
+
+/**
+ * A line of text, a date or a time. If it is bound to a name that the form's route has too, it takes that field's
+ * limit. A browser reports a half-typed date as empty, and without any event, so the field checks when it is left.
+ */
 export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
   const { route = "" } = useContext(FormContext).action ?? {};
+  const { say } = useWords();
+  const [isHalfTyped, setHalfTyped] = useState(false);
   return (
     <TextInput
       autoComplete="off"
+      max={latestByType[props.type ?? ""]}
       maxLength={routeTable[route]?.fields[props["data-path"] ?? ""]?.maxLength}
       {...(isVerbatim && verbatim)}
       {...props}
+      {...(isHalfTyped && props.value === "" && { error: say("page.date.incomplete") })}
       onChange={(event) => change(event.currentTarget.value)}
+      onBlur={(event) => {
+        setHalfTyped(event.currentTarget.validity.badInput);
+        props.onBlur?.(event);
+      }}
     />
   );
 }

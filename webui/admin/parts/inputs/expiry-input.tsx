@@ -1,5 +1,6 @@
 // Date and time field for the expiry of an account or a card, in the site's time zone.
-import { TextInput } from "@mantine/core";
+import { useState } from "react";
+import { TextField } from "#shared/forms/form.tsx";
 import { useZone } from "#shared/languages/words.tsx";
 import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
 
@@ -9,21 +10,16 @@ interface Props {
   readonly disabled?: boolean;
   /** Initial value, in ms since 1970. Omit it for an empty field. */
   readonly first?: number | undefined;
-  /** Called with the new time, or with undefined when the field is cleared. */
+  /** Called with the new time, or with undefined when the field is cleared or half typed. */
   readonly change: (end: number | undefined) => void;
 }
 
 export function ExpiryInput({ first, change, ...rest }: Props) {
   const zone = useZone();
-  const reportChange = ({ value, validity }: HTMLInputElement): void => {
-    if (validity.valid) change(value === "" ? undefined : parseLocalTime(zone, value));
+  const [typed, setTyped] = useState(first === undefined ? "" : formatLocalTime(zone, first));
+  const reportChange = (text: string): void => {
+    setTyped(text);
+    change(text === "" ? undefined : parseLocalTime(zone, text));
   };
-  return (
-    <TextInput
-      {...rest}
-      type="datetime-local"
-      defaultValue={first === undefined ? "" : formatLocalTime(zone, first)}
-      onChange={(event) => reportChange(event.currentTarget)}
-    />
-  );
+  return <TextField {...rest} type="datetime-local" value={typed} change={reportChange} />;
 }
