@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";
 import { sumPayments } from "#books/reports/payment-sums.ts";
-import type { PrinterName, UserId } from "#domain/ids.ts";
+import type { CommandId, PrinterName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { Overview } from "#features/reports/overview.ts";
 import { voucherIndex } from "#features/vouchers/index.ts";
@@ -48,12 +48,20 @@ test("the home page's takings are the money kept: a voucher for change counts on
   const code = /\d{4}-\d{4}-\d{4}/.exec(text())?.[0] ?? assert.fail(text());
   world.must({
     name: "redeem-voucher",
+    id: "voucher.1" as CommandId,
     by,
     user,
     voucher: voucherIndex(core.secrets, code.replaceAll("-", "")),
   });
   assert.deepEqual(await readTakings(), [58_000, 58_000]);
-  world.must({ name: "pay-out", by, user, amount: money(3_000), reason: "At the desk" });
+  world.must({
+    name: "pay-out",
+    id: "refund-1" as CommandId,
+    by,
+    user,
+    amount: money(3_000),
+    reason: "At the desk",
+  });
   assert.deepEqual(await readTakings(), [55_000, 55_000]);
 });
 
