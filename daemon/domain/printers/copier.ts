@@ -254,7 +254,8 @@ export interface CopierSessionTotals {
   readonly amount: Money;
   /** Set if the copies cost nothing so far because they are offered. */
   readonly offered?: true;
-  readonly obstacle?: CopyObstacle;
+  /** `busy` means that copies would not be told from those of the person before. */
+  readonly obstacle?: CopyObstacle | "busy";
   /** Set if the obstacle is a print rule. */
   readonly refusal?: Refusal;
   /** For a visitor: the credit that remains after these copies. */

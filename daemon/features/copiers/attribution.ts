@@ -6,6 +6,7 @@ import type { UserId } from "#domain/ids.ts";
 import {
   type CopierControl,
   type CopierReview,
+  type CopierService,
   largeStepsOf,
   type TrialResult,
 } from "#domain/printers/copier.ts";
@@ -19,6 +20,7 @@ import {
   filterUnsettledSessions,
   findSessionForPages,
 } from "./sessions.ts";
+import { followRun, isOthersRun } from "./stalls.ts";
 
 /** A reading of a copier's counters, with what is known about that copier. */
 export interface CounterReading extends CounterSnapshot {
@@ -26,6 +28,8 @@ export interface CounterReading extends CounterSnapshot {
   readonly control: CopierControl;
   /** True if a print job moved the same counters, so the pages must not be charged as copies. */
   readonly hasPrinted: boolean;
+  /** True if the box itself locks and unlocks the copier. */
+  readonly hasLock?: boolean;
   /** The result of testing the copier's counters with real A3 copies, if that test was run. */
   readonly a3?: TrialResult;
 }
@@ -55,32 +59,37 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   // another machine. An implausible difference between the readings then raises no alarm.
   if (typeof made === "string")
     return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
-  if (look.hasPrinted) return next;
   const hasCopies = made.some(({ service }) => service === "copy");
   const { stall, terminalScanUntil = Number.NEGATIVE_INFINITY } = record;
+  // A run may go on among the printed pages.
+  if (look.hasPrinted) return stall && hasCopies ? { ...next, stall: followRun(stall, stall, look) } : next;
   // At a copier that is not locked, the next person may scan as soon as a session has ended.
   const isLeftOpen = control !== "locked" && record.visits.every(({ to = at }) => to < at);
   // Somebody who signed in only to print may still have copied, at a machine that the box cannot shut.
   const isBesideAnother = (user: UserId): boolean =>
     record.visits.some((each) => each.user !== user && each.from < at && (each.to ?? at) > before.at);
-  const mayBeOthers = ({ service }: MadePages, user: UserId): boolean =>
+  const mayBeOthers = (service: CopierService, user: UserId): boolean =>
     service === "scan"
       ? isLeftOpen || terminalScanUntil + lateMs > before.at
-      : service === "copy" && ((stall !== undefined && stall.user !== user) || isBesideAnother(user));
-  const ownerOfPages = (pages: MadePages): PageOwner => {
-    const visits = pages.service === "scan" ? record.visits : filterCopyingSessions(record.visits);
+      : service === "copy" && (isOthersRun(stall, user) || isBesideAnother(user));
+  const ownerOfPages = (service: CopierService): PageOwner => {
+    const visits = service === "scan" ? record.visits : filterCopyingSessions(record.visits);
     const owner = ownerOf({ ...record, visits }, before, look);
-    return owner.user !== undefined && mayBeOthers(pages, owner.user) ? { review: reviews.two } : owner;
+    return owner.user !== undefined && mayBeOthers(service, owner.user) ? { review: reviews.two } : owner;
   };
   const visits = hasCopies
     ? extendRunningSessions(record.visits, { since: before.at, until: at, lateMs })
     : record.visits;
+  // The box opens a lock only once the previous run has ended. Without one, a run outlasts any session.
+  const mayGoOn = hasCopies && !(look.hasLock && control === "locked");
+  const hasOwnerlessScans = made.some(({ service }) => service === "scan" && !ownerOfPages(service).user);
   return {
     ...next,
     visits: filterUnsettledSessions(visits, at, lateMs),
-    ...(stall && hasCopies ? { stall: { ...stall, until: Math.max(stall.until, at + lateMs) } } : {}),
+    ...(mayGoOn ? { stall: followRun(stall, ownerOfPages("copy"), look) } : {}),
+    ...(hasOwnerlessScans ? { terminalScanUntil: Math.max(terminalScanUntil, at) } : {}),
     unbooked: made.reduce(
-      (all, pages) => addUnbookedPages(all, [pages], ownerOfPages(pages), at),
+      (all, pages) => addUnbookedPages(all, [pages], ownerOfPages(pages.service), at),
       record.unbooked,
     ),
   };

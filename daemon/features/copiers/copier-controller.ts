@@ -355,6 +355,7 @@ export class CopierPoint {
               lateMs: meter.lateMs,
               control: controlOf(copier),
               hasPrinted,
+              hasLock: meter.open !== undefined,
               ...defined({ a3: copier.trial?.a3 }),
             },
           ),

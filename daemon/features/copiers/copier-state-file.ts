@@ -60,7 +60,7 @@ export interface CopierRecord {
   readonly doubt?: CounterDoubt;
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
-  /** When the last scan ends that a terminal started without opening this copier's session, in ms since 1970. */
+  /** When the last scan ends that is no session's, such as one that a terminal started, in ms since 1970. */
   readonly terminalScanUntil?: number;
   readonly stall?: Stall | undefined;
   /**

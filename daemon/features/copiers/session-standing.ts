@@ -20,6 +20,8 @@ import { addSides, tallySides } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import type { PageBookingParts } from "./page-booking.ts";
 import { type ActiveSession, copiesOf, sumSession } from "./session-totals.ts";
+import { filterCopyingSessions, filterUnsettledSessions } from "./sessions.ts";
+import { isOthersRun } from "./stalls.ts";
 
 export interface StandingParts extends PageBookingParts {
   readonly meter: CopierMeter;
@@ -98,12 +100,20 @@ export function reportIfChanged(parts: StandingParts, session: ActiveSession | u
     reportTotals(parts, session);
 }
 
-/** A copier that cannot be locked copies for everybody. */
+/** Says whether pages that came out now could be somebody else's. */
+function isBusyFor({ file, clock, meter }: StandingParts, user: UserId): boolean {
+  const { visits, stall } = file.record;
+  const unsettled = filterUnsettledSessions(filterCopyingSessions(visits), clock.now(), meter.lateMs);
+  return isOthersRun(stall, user) || unsettled.some((each) => each.user !== user);
+}
+
+/** A copier that cannot be locked copies for everybody, one after the other. */
 function findOutlook(
   parts: StandingParts,
   session: ActiveSession,
 ): Omit<CopierSessionTotals, "pages" | "amount" | "offered"> {
   const { terms, unbooked } = standingOf(parts, session);
+  if (terms && isBusyFor(parts, session.user)) return { obstacle: "busy" };
   if (!terms || !parts.meter.open) return {};
   const runsOn = pagesHeldBack(parts.copier, session.isVisitor);
   const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);

@@ -27,9 +27,9 @@ const lastCountOf = ({ to = Number.POSITIVE_INFINITY, isRunning }: CopierSession
 export const filterCopyingSessions = (sessions: readonly CopierSession[]): readonly CopierSession[] =>
   sessions.filter(({ scansOnly }) => !scansOnly);
 
-/** The machine stopped during a session or a run, so a run may resume by itself under somebody else's. */
+/** A run that may go on under somebody else's session: its pages were still coming, or the machine stopped. */
 export interface Stall {
-  /** Whose run it would be. Absent if nobody or several people were signed in. */
+  /** Whose run it would be. Absent if it may be anybody's. */
   readonly user?: UserId;
   /** Until when its pages may be counted, in ms since 1970. */
   readonly until: number;

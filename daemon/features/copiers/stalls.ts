@@ -1,10 +1,25 @@
-// Follows the stops of a copier, such as jams, after which a run may resume by itself. Pure.
-import type { CopierSession, ReadingInterval, Stall } from "./sessions.ts";
+// Follows a run that goes on by itself, whoever signs in or out, also after a stop such as a jam. Pure.
+import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { type CopierSession, maxPageGapMs, type ReadingInterval, type Stall } from "./sessions.ts";
 
 /** The time that a machine gets to warm up and go on, after it was last seen stopped. */
 const resumeMs = 90_000;
 /** A lasting stall is written to disk no more often than this. */
 const renewalMs = 10_000;
+
+export const isOthersRun = (stall: Stall | undefined, user: UserId): boolean =>
+  stall !== undefined && stall.user !== user;
+
+/** Returns the stall after new copies. Until the counters rest, further ones belong to the same run. */
+export const followRun = (
+  stall: Stall | undefined,
+  { user }: Pick<Stall, "user">,
+  { at, lateMs }: { readonly at: number; readonly lateMs: number },
+): Stall => ({
+  ...defined({ user }),
+  until: Math.max(stall?.until ?? at, at + Math.max(lateMs, maxPageGapMs)),
+});
 
 /** Returns the stall after a reading, which is the same object if nothing has changed. */
 export function updateStall(

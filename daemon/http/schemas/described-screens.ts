@@ -246,7 +246,7 @@ const copied = z.object({
   pages: z.int(),
   amount: moneyOut,
   offered: optionalFlag,
-  obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off"]).exactOptional(),
+  obstacle: z.enum(["right", "quota", "credit", "budget", "cut-off", "busy"]).exactOptional(),
   refusal: refusal.exactOptional(),
   left: optionalMoney,
   beyondCredit: optionalFlag,

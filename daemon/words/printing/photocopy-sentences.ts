@@ -29,7 +29,7 @@ export interface CopierWording extends CopyWording {
   readonly currency: string;
 }
 
-/** Says why a locked copier makes no further copy. Returns undefined if it makes them. */
+/** Says why somebody cannot copy now. Returns undefined if they can. */
 export function noCopiesSentence(words: CopierWording, screen: VisitorScreen): string | undefined {
   const { obstacle, refusal, missing } = screen.copied ?? {};
   if (refusal) return refusalSentence(words.language, refusal, words.currency);

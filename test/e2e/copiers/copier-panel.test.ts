@@ -1,8 +1,10 @@
 // Tests sign-in on a copier's own panel at a whole box, with ldapsearch and ldapwhoami as the copier.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 import { dateAt } from "#domain/calendar.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { CopierFile } from "#features/copiers/copier-state-file.ts";
 import { attribute, nameValue } from "#ipp-protocol/build.ts";
 import { operations } from "#ipp-protocol/codes.ts";
 import { tags } from "#ipp-protocol/message.ts";
@@ -101,6 +103,8 @@ test("a card at a copier's panel prints what is held, and starts a paid session 
     return (await fetchEndedJobs(box))[1];
   });
   await addPerson(box, { login: "noe", name: "Noé", card: "A1B2C3D4" });
+  const copierFile = join(box.data, "copiers", "library.json");
+  await until("the counters to rest", async () => !CopierFile.open(copierFile).record.stall || undefined);
   await copier.press({ copy: 7 });
   await (killable?.kill() ?? panel.showCard("A1B2C3D4"));
   assert.ok(![secret, password, "C0FFEE"].some((each) => killable?.log().includes(each)));

@@ -64,9 +64,13 @@ export class SimCopier {
     };
   }
 
-  /** The box has read and booked all that came out. */
+  /** The box has read all that came out. */
+  get isRead(): boolean {
+    return areCountsEqual(this.#record.look?.counts, this.#counts);
+  }
+
   get isBooked(): boolean {
-    return this.#record.unbooked.length === 0 && areCountsEqual(this.#record.look?.counts, this.#counts);
+    return this.isRead && this.#record.unbooked.length === 0;
   }
 
   /** Copies one side, and returns false if the lock forbids a further one. `isFed` says that its sheet is on its way. */

@@ -44,9 +44,7 @@ export function ApproveChargesButton({
   return (
     <>
       <ActionButton action={approval} leftSection={<IconCheck aria-hidden />} disabled={chosen.length === 0}>
-        {chosen.length === 0
-          ? say("admin.review.approve")
-          : say("admin.review.approve.several", { n: chosen.length })}
+        {say("admin.review.approve")}
       </ActionButton>
       <ProblemNotice error={approval.error} />
     </>

@@ -72,7 +72,7 @@ export const overview: Translation<typeof english> = {
   "home.why.printer-never-asked": "Ses formats et ses options sont inconnus.",
   "home.why.printer-copies-unproven": "Le boîtier produit désormais ses exemplaires.",
   "home.why.printer-uncalibrated": "Après un bourrage, les pages sorties seront à vérifier.",
-  "home.why.reviews": "L'imprimante n'a pas confirmé ces pages.",
+  "home.why.reviews": "Pour ces impressions ou copies, le compte ou le payeur est incertain.",
   "home.why.spool-full": "À 100 %, les nouveaux documents sont refusés.",
   "home.why.no-tls": "Chiffrez les pages pour les protéger.",
   "home.why.overrun": "Vérifiez si l'imprimante a bien compté.",

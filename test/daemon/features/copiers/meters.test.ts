@@ -140,6 +140,40 @@ test("copies beside somebody who signed in to print are not charged to the perso
   );
 });
 
+/** Reads a counter that rises every two seconds, and returns who pays for the pages from 20 seconds on. */
+function listLatePayers(counter: "copy" | "scan", isPrintingAt: (at: number) => boolean = () => false) {
+  const visits = [
+    { user: "ann" as UserId, from: 0, to: 3_000 },
+    { user: "bruno" as UserId, from: 4_000 },
+  ];
+  let record: CopierRecord = { visits, unbooked: [], look: { at: 0, counts: { [counter]: 0 } } };
+  for (let at = 2_000; at <= 30_000; at += 2_000) {
+    const stall = record.stall && record.stall.until > at - 2_000 ? record.stall : undefined;
+    record = applyCounterReading(
+      { ...record, stall, unbooked: at === 20_000 ? [] : record.unbooked },
+      {
+        at,
+        counts: { [counter]: at / 2_000 },
+        lateMs: 5_000,
+        control: "counted",
+        hasPrinted: isPrintingAt(at),
+      },
+    );
+  }
+  return record.unbooked.map((pages) => pages.user ?? pages.review);
+}
+
+test("a stack that is still being scanned is not charged to the next person", () => {
+  assert.deepEqual(listLatePayers("scan"), ["copied-by-two"]);
+});
+
+test("a run that goes on through a print on the same counter is not charged to the next person", () => {
+  assert.deepEqual(
+    listLatePayers("copy", (at) => at > 4_000 && at < 20_000),
+    ["copied-by-two"],
+  );
+});
+
 function describePages(made: MadePages): string {
   if (made.service !== "copy") return `${made.mono} ${made.service}${made.received ? " in" : ""}`;
   return tallySides(made)

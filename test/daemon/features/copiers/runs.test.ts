@@ -25,6 +25,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 import { PacedCopier } from "#test/fakes/copiers/paced-copier.ts";
 import { partial } from "#test/fakes/partial.ts";
 
+const bruno = "u-bruno" as UserId;
 const counted = { at: 0, made: 3, counted: 3 } as const;
 /** Two sheets followed the lock in its trial, which adds one as a margin. */
 const pulses = { interface: "coin-box", trial: { ...counted, locked: true, runsOn: 3 } } as const;
@@ -36,6 +37,14 @@ const ways: Readonly<Record<string, Partial<Copier>>> = {
 
 async function startSchool(credit: number, { panel, ...settings }: Partial<Copier> = pulses) {
   const world = createSchool(money(credit));
+  world.must({
+    name: "add-user",
+    by: operator,
+    user: bruno,
+    login: "bruno",
+    displayName: "Bruno",
+    limited: true,
+  });
   const prices = { mono: money(1_500), color: money(5_000) };
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: prices } });
   const stored = world.must({ ...addCopier(), copier: { ...addCopier().copier, ...settings } });
@@ -89,7 +98,9 @@ async function startSchool(credit: number, { panel, ...settings }: Partial<Copie
   let box = startBox();
   await pass(1_000);
   let shown: CopierSessionTotals | undefined;
+  const visit = (user: UserId) => box.point.visit({ user, copied: (totals) => void (shown = totals) });
   return {
+    visit,
     world,
     machine,
     pass,
@@ -97,7 +108,7 @@ async function startSchool(credit: number, { panel, ...settings }: Partial<Copie
     setRule: (rule: Omit<Rule, "id">) =>
       world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "r", ...rule }] }),
     async signIn(user: UserId = amelie) {
-      const session = box.point.visit({ user, copied: (totals) => void (shown = totals) });
+      const session = visit(user);
       await pass(1_000);
       return session;
     },
@@ -110,6 +121,16 @@ async function startSchool(credit: number, { panel, ...settings }: Partial<Copie
       return world.rows.flatMap((row) =>
         row.kind === "job" ? [[row.impressions, row.charged, ...[row.purse ?? row.review ?? []].flat()]] : [],
       );
+    },
+    /** The booked sides of each login. */
+    sidesByLogin() {
+      const sums: Record<string, number> = {};
+      for (const row of world.rows)
+        if (row.kind === "job") {
+          const owner = row.login ?? (row.review ? "listed" : "lost");
+          sums[owner] = (sums[owner] ?? 0) + row.impressions;
+        }
+      return sums;
     },
     balance: () => world.reader.get(keys.account(userAccount(amelie)))?.balance,
   };
@@ -148,15 +169,6 @@ test("a run is booked within seconds of the sign-out, and the next session is an
 for (const way of ["pulses", "counters"])
   test(`counted by ${way}, a run's money stays reserved until it is booked, though the next person signs in`, async () => {
     const { world, machine, signIn, booked } = await startSchool(20_000, ways[way]);
-    const bruno = "u-bruno" as UserId;
-    world.must({
-      name: "add-user",
-      by: operator,
-      user: bruno,
-      login: "bruno",
-      displayName: "Bruno",
-      limited: true,
-    });
     const first = await signIn();
     await machine.start({ sides: 4, paceMs: 3_000 });
     first.end();
@@ -173,6 +185,58 @@ test("copies without a card are listed as soon as somebody signs in", async () =
   await signIn();
   await pass(2_000);
   assert.partialDeepStrictEqual(world.rows.at(-1), { impressions: 2, review: "copied-by-nobody" });
+});
+
+for (const way of ["counters", "a panel"])
+  for (const paceMs of [500, 1_500, 4_000])
+    for (const [story, leavesAt, nextComesAt] of [
+      ["its owner leaves and the next person signs in at once", 10, 10],
+      ["its owner leaves and the next person signs in later", 10, 25],
+      ["its owner leaves before the first side is counted", 0, 1],
+      ["nobody signed in for it", undefined, 10],
+    ] as const)
+      test(`counted by ${way}, a run of a side every ${paceMs} ms is not the next person's if ${story}`, async () => {
+        const { machine, signIn, visit, pass, booked, shown, sidesByLogin } = await startSchool(
+          100_000,
+          ways[way],
+        );
+        const first = leavesAt === undefined ? undefined : await signIn();
+        if (leavesAt === 0) first?.end();
+        await pass(2_000);
+        const after = (made: number): void => {
+          if (made === leavesAt) first?.end();
+          if (made === nextComesAt) visit(bruno);
+          if (made === 40) assert.partialDeepStrictEqual(shown(), { pages: 0, obstacle: "busy" });
+        };
+        await machine.start({ sides: 40, paceMs, after });
+        await pass(8_000);
+        assert.equal(shown()?.obstacle, undefined);
+        await machine.start({ sides: 5, paceMs });
+        await booked();
+        const { bruno: his, amelie: hers = 0, listed = 0 } = sidesByLogin();
+        assert.deepEqual([his, hers + listed], [5, 40]);
+      });
+
+test("the rest of a run is not the next person's after a restart of the box either", async () => {
+  const { machine, signIn, visit, booked, kill, restart, sidesByLogin } = await startSchool(
+    100_000,
+    ways["counters"],
+  );
+  await signIn();
+  const after = (made: number) =>
+    made === 5 ? kill() : made === 60 ? restart() : made === 62 && visit(bruno);
+  await machine.start({ sides: 80, paceMs: 1_500, after });
+  await booked();
+  assert.equal(sidesByLogin()["bruno"], undefined);
+});
+
+test("somebody who signs out and in again during their own run pays for all of it", async () => {
+  const { machine, signIn, visit, booked, sidesByLogin } = await startSchool(100_000, ways["counters"]);
+  const first = await signIn();
+  const after = (made: number) => (made === 5 ? first.end() : made === 6 && visit(amelie));
+  await machine.start({ sides: 20, paceMs: 1_500, after });
+  await booked();
+  assert.deepEqual(sidesByLogin(), { amelie: 20 });
 });
 
 test("slow sheets that follow a sign-out belong to its run", async () => {

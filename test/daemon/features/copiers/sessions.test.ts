@@ -152,7 +152,12 @@ async function simulateSessions(seed: number, isLocked: boolean, sessionCount: n
   for (let visit = 0; visit < sessionCount; visit++) {
     const user = people[chance(people.length)] as UserId;
     let isOpen = !isLocked;
-    let visited: CopierSessionHandle | undefined = now.point.visit({ user, copied: () => (isOpen = true) });
+    // One in four does not wait when the terminal asks them to.
+    const waits = chance(4) > 0;
+    let visited: CopierSessionHandle | undefined = now.point.visit({
+      user,
+      copied: ({ obstacle }) => (isOpen = !(waits && obstacle === "busy")),
+    });
     await pass(1_000 + 250 * chance(8));
     for (let page = chance(12); page > 0; page--) {
       if (isOpen) {

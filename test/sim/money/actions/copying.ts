@@ -1,5 +1,7 @@
 // Simulated people at copiers that lock and that only count.
 import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
+import { maxPageGapMs } from "#features/copiers/sessions.ts";
 import { type CopyRequest, counterLagMs } from "../copier.ts";
 import { purses } from "../school.ts";
 import { type Action, cutAfterLending, type Scene } from "./action.ts";
@@ -48,20 +50,42 @@ function pickVisit(scene: Scene): Visit {
   };
 }
 
+/** A person leaves a copier without a lock during their run, and the next one signs in to wait for its end. */
+async function leaveDuringRun({ site, box, person }: Scene): Promise<void> {
+  const { chance, clock, people } = site;
+  const { copier, life } = box;
+  const signIn = (user: UserId) => box.run?.controller.visit({ user, copied: () => {} });
+  box.announcePresence(person.id);
+  let session = signIn(person.id);
+  await box.request(({ controller }) => controller.idle);
+  const sideMs = chance.pick(paces);
+  const next = chance.pick(people);
+  const nextComesAt = 2 + chance.below(3);
+  for (let made = 1; life.alive && made <= 7; made++) {
+    copier.press({ user: person.id, isColor: false, isInDoubt: true });
+    if (made === 2) session?.end();
+    if (made === nextComesAt) session = signIn(next.id);
+    await clock.sleep(sideMs);
+  }
+  if (life.alive) session?.end();
+}
+
 /** Without a lock, somebody may copy who has not signed in, and the next person may not wait for the counters. */
 export async function copy(scene: Scene): Promise<void> {
   const { site, box } = scene;
   const { copier } = box;
   if (copier.isTaken || !box.run) return;
   copier.isTaken = true;
-  if (!copier.hasLock && site.chance.is(0.2)) copier.press({ isColor: false });
-  await visitCopier(scene, pickVisit(scene));
+  const followsStranger = !copier.hasLock && site.chance.is(0.2);
+  if (followsStranger) copier.press({ isColor: false });
+  if (!copier.hasLock && site.chance.is(0.15)) await leaveDuringRun(scene);
+  else await visitCopier(scene, { ...pickVisit(scene), isInDoubt: followsStranger });
   if (site.chance.is(0.2)) {
     const next = { ...scene, person: site.chance.pick(site.people) };
     await visitCopier(next, { ...pickVisit(next), isInDoubt: !copier.hasLock });
   }
-  while (!box.run) await site.clock.sleep(counterLagMs);
-  await site.clock.sleep(2 * counterLagMs);
+  while (!box.run || !(copier.hasLock || copier.isRead)) await site.clock.sleep(counterLagMs);
+  await site.clock.sleep(2 * counterLagMs + (copier.hasLock ? 0 : maxPageGapMs));
   copier.isTaken = false;
 }
 
