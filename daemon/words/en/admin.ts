@@ -199,7 +199,7 @@ export const admin = {
   "admin.review.approve": "Mark as checked",
   "admin.review.approved": "Marked as checked.",
   "admin.review.unconfirmed": "Pages in doubt",
-  "admin.review.hint": "Open a row to see why. Refund what was charged wrongly.",
+  "admin.review.hint": "Refund what was charged wrongly.",
   "admin.review.none": "Nothing to check.",
   "admin.review.none.hint": "Jobs that stopped or were miscounted will appear here.",
   "admin.job": "Job {number}",
