@@ -23,7 +23,11 @@ def add(sums, line):
     amount = sum(line.get("forms", {}).values())
     if "receipt" in line:
         sums["receipts"] += 1
-        sums["taken" if amount >= 0 else "back"] += abs(amount)
+        # Change that was booked but did not come out of the machine is no payment.
+        if amount >= 0 and "undispensed" not in line:
+            sums["taken"] += amount
+        else:
+            sums["back"] -= amount
 
 
 for text in lines:

@@ -111,6 +111,8 @@ export const reservedReceiptsFrom = 3;
 export const floatsFrom = 3;
 /** A count records the change that was put into a machine. An older box would book it as a surplus. */
 export const refillsFrom = 5;
+/** Coins that a hopper did not give count against the change. An older box would find such a closing wrong. */
+export const undispensedFrom = 5;
 
 /** A payment provider's reversal of a payment can be undone, wholly or in part. */
 export const reinstatementsFrom = 3;

@@ -72,7 +72,8 @@ export class TillReview {
     if (line.receipt !== undefined) {
       this.#addReceipt(position, line.receipt, line.skipped ?? 0);
       const amount = sumAmounts(addAmounts(noAmounts, line.forms ?? {}));
-      for (const span of closingSpans) till.sums[span] = addToTotals(till.sums[span] ?? noTotals, amount);
+      for (const span of closingSpans)
+        till.sums[span] = addToTotals(till.sums[span] ?? noTotals, amount, line.undispensed);
     }
     if (!line.closing) return;
     const { span, receipts, taken, back } = line.closing;

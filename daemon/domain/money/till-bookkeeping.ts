@@ -37,10 +37,12 @@ export const chooseTillZone = (
 ): string => (placeZone !== undefined && dateAt(at, placeZone) >= dateAt(at, zone) ? placeZone : zone);
 
 /** Adds one receipt to totals: a payment, or a reversal if `amount` is negative. */
-export const addToTotals = <T extends TillTotals>(totals: T, amount: number): T => ({
+export const addToTotals = <T extends TillTotals>(totals: T, amount: number, undispensed?: true): T => ({
   ...totals,
   receipts: totals.receipts + 1,
-  ...(amount >= 0 ? { taken: money(totals.taken + amount) } : { back: money(totals.back - amount) }),
+  ...(amount >= 0 && !undispensed
+    ? { taken: money(totals.taken + amount) }
+    : { back: money(totals.back - amount) }),
 });
 
 /** A movement of money at a till. Amounts are positive into the drawer and negative out of it. */
@@ -54,6 +56,7 @@ export interface TillMovement {
   readonly receipt?: true | string;
   /** The last receipt number that the box has issued or reserved. */
   readonly after?: number;
+  readonly undispensed?: true;
 }
 
 export interface TillStep {
@@ -71,7 +74,7 @@ export function withLine(
   at: number,
   movement: TillMovement,
 ): TillStep {
-  const { act, forms, receipt, after = 0 } = movement;
+  const { act, forms, receipt, after = 0, undispensed } = movement;
   const line = before.lines + 1;
   const receiptName =
     receipt === true ? formatReceiptNumber(before, Math.max(before.receipts, after) + 1) : receipt;
@@ -79,7 +82,7 @@ export function withLine(
     receiptName === undefined ? { state: before, skipped: 0 } : withReceipt(before, receiptName);
   const amount = forms === undefined ? 0 : sumAmounts(addAmounts(noAmounts, forms));
   const count = <T extends TillTotals>(totals: T): T =>
-    receipt === undefined ? totals : addToTotals(totals, amount);
+    receipt === undefined ? totals : addToTotals(totals, amount, undispensed);
   const periods = Object.fromEntries(
     closingSpans.map((span): [ClosingSpan, TillPeriod] => {
       const period = before.periods[span] ?? {
@@ -112,7 +115,7 @@ export function withLine(
       name: before.till,
       line,
       act,
-      ...defined({ receipt: receiptName, forms }),
+      ...defined({ receipt: receiptName, forms, undispensed }),
       ...(skipped > 0 ? { skipped } : {}),
       ...(isLate ? { late: true } : {}),
     },

@@ -233,6 +233,8 @@ export interface TillLine {
   readonly forms?: Partial<Amounts>;
   /** Set if this till transaction arrived after its day had been closed. */
   readonly late?: true;
+  /** Set for change that was booked but did not come out. It lowers `back`, and is not `taken`. */
+  readonly undispensed?: true;
   readonly closing?: TillClosing;
   /**
    * The cashier session that ends with this cash count. The cashier's name is left out here and stored only

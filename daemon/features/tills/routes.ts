@@ -189,6 +189,7 @@ const line = z
     reason: z.string().exactOptional(),
     forms: forms.partial().exactOptional(),
     late: z.literal(true).exactOptional().describe("The line arrived after its day had been closed."),
+    undispensed: z.literal(true).exactOptional().describe("Change that was booked but did not come out."),
     closing: z
       .object({
         span: z.enum(closingSpans),

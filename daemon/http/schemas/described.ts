@@ -67,6 +67,7 @@ const tillLine = z.object({
   skipped: optionalInt.describe("How many receipt numbers were skipped just before this receipt."),
   forms: amounts.partial().exactOptional(),
   late: optionalFlag.describe("The line arrived after its day had been closed."),
+  undispensed: optionalFlag.describe("Change that was booked but did not come out."),
   closing: z
     .object({
       span: z.enum(closingSpans),

@@ -187,7 +187,7 @@ export function recordReceipt(
   view: View,
   { by, after }: { readonly by: Actor; readonly after?: number },
   till: Till,
-  movement: Pick<TillMovement, "act" | "forms">,
+  movement: Pick<TillMovement, "act" | "forms" | "undispensed">,
 ): TillLine | Refusal {
   const isOvertaken = after !== undefined && after < tillStateOf(view, till.name).receipts && !view.isAlone;
   if (isOvertaken && hasLevel(view, reservedReceiptsFrom)) return refuse("receipt-overtaken");

@@ -9,7 +9,7 @@ import { movementOfRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { PayForm } from "#domain/money/till.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { debtsFrom, hasLevel } from "#state/feature-levels.ts";
+import { debtsFrom, hasLevel, undispensedFrom } from "#state/feature-levels.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -143,7 +143,10 @@ function topUp(command: Command<"top-up">, view: View): CreditCommands["top-up"]
   const openedTill = findOpenTill(view, payingTill.name, by);
   if (isRefusal(openedTill)) return openedTill;
   const forms = { [payingTill.form]: amount };
-  const till = recordReceipt(view, command, openedTill.till, { act: "paid", forms });
+  // Coins that a hopper did not give are credited again, under the pay-out's id with this ending.
+  const isRest = by.kind === "box" && command.id?.endsWith(".rest") && hasLevel(view, undispensedFrom);
+  const rest = isRest ? ({ undispensed: true } as const) : {};
+  const till = recordReceipt(view, command, openedTill.till, { act: "paid", forms, ...rest });
   if (isRefusal(till)) return till;
   const rowFields = { till, ...taxPayment(view, command.user, amount) };
   const moved = moveCreditWithRow(command, view, {

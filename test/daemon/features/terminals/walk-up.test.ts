@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
+import { tillOf } from "#domain/money/till.ts";
 import type { User } from "#domain/people/user.ts";
 import { maxVisits } from "#domain/people/visit.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
@@ -79,6 +80,18 @@ test("a restart shows the credit again, and then the same voucher for what the h
   const code = /€0\.80 (\S+)/.exec(text())?.[1] ?? assert.fail("a second touch cleared the voucher");
   await restart();
   await shows(new RegExp(`Voucher €0\\.80 ${code} Your change €0\\.20`));
+});
+
+test("coins that an empty hopper did not give count neither as taken nor as given back", async (t) => {
+  const { shows, press, insert, machine, running, world } = await startWalkUp(t);
+  machine.stock = 4;
+  await insert(100);
+  await shows(ready);
+  await press("*");
+  await shows(/Voucher €0\.80/);
+  const { state } = running().core.accounting.query({ name: "till", till: tillOf(hall) }) ?? {};
+  assert.partialDeepStrictEqual(state?.periods.day, { taken: 10_000, back: 2_000 });
+  assert.equal(world.rows.filter((row) => "till" in row && row.till?.undispensed).length, 1);
 });
 
 test("a hopper that falls silent sends the visitor to the desk with a code, and no voucher doubles its coins", async (t) => {
