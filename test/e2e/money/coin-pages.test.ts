@@ -65,3 +65,31 @@ test("inserted coins are shown and returned at the touch screen, and counted in 
   const { tills } = await box.client.call("GET /api/v1/tills", {});
   assert.equal(tills.find(({ name }) => name === "coins-hall")?.held.cash, 0);
 });
+
+test("the desk pays what an ended visit has left out of its till", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t, { box: { config: `${hallConfig}visits: { open: true }\n` } });
+  const { client } = box;
+  await client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: { paysOut: true } });
+  await box.quoin("till", "open", "desk", "--float", "20");
+  await fetch(new URL("/api/v1/visits", box.ready.http), { method: "POST" });
+  const listVisitors = async () => (await client.call("GET /api/v1/visitors", { query: {} })).visitors;
+  const params = { login: (await listVisitors())[0]?.login ?? assert.fail("no visit") };
+  const body = { amount: money(8_000), reason: "smudged" };
+  await client.call("POST /api/v1/users/{login}/top-ups", { params, once: "smudged-copies", body });
+  await client.call("DELETE /api/v1/users/{login}", { params });
+  const { page, picture } = await openConsole(t, box, {}, "admin.page.visitors");
+  const payOut = page.getByRole("button", { name: words("till.way.pay-out") });
+  await payOut.waitFor();
+  await picture("visitor-cash");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("visitor-cash-phone");
+  await payOut.click();
+  await page.getByLabel(words("admin.credit.reason")).fill("Copies tachées");
+  await page.keyboard.press("Enter");
+  await page.getByText(/desk-1/).waitFor();
+  const { tills } = await client.call("GET /api/v1/tills", {});
+  assert.deepEqual([tills[0]?.held.cash, (await listVisitors())[0]?.left], [192_000, 0]);
+});

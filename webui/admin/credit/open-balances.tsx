@@ -13,6 +13,8 @@ import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable, type TableProps } from "#shared/tables/table.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { LeaverPayOutButton } from "../tills/pay-out.tsx";
 
 const maxSettled = maxItemsOf("POST /api/v1/debts/settlements", "people");
 
@@ -116,6 +118,7 @@ export function PayOutsPage() {
   const form = useFields({ reference: "" });
   const { reference } = form.values;
   const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
+  const only = selectedPeople.length === 1 ? selectedPeople[0] : undefined;
   const total = selectedPeople.reduce((sum, { amount }) => sum + amount, 0);
   const pay = useApiAction(
     "POST /api/v1/pay-outs",
@@ -140,6 +143,13 @@ export function PayOutsPage() {
               <SubmitButton className="figures">{say("payouts.act", { amount: money(total) })}</SubmitButton>
             </Group>
           </Form>
+        )}
+        {only && (
+          <Allowed to="money.refund">
+            <Group>
+              <LeaverPayOutButton key={only.id} id={only.id} name={only.name} amount={only.amount} />
+            </Group>
+          </Allowed>
         )}
         <ProblemNotice error={pay.error} />
         {pay.data && pay.data.paid > 0 && (

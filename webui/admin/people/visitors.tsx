@@ -1,5 +1,6 @@
 // Page that lists who printed without an account. Those with money left come first.
 
+import { Group } from "@mantine/core";
 import type { VisitorView } from "#features/people/routes/visits.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
@@ -14,6 +15,7 @@ import { PageHead } from "../parts/frame/page-head.tsx";
 import { fetchAllPages, usePages } from "../parts/lists/paging.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { accountUrl } from "../parts/urls.ts";
+import { LeaverPayOutButton } from "../tills/pay-out.tsx";
 
 const moneyColumns = ["paidAt", "spent", "left", "refund"];
 
@@ -45,14 +47,19 @@ const buildColumns = ({ say, when, count }: Words, opensAccounts: boolean): Colu
     key: "refund",
     head: say("visitors.refund"),
     act: true,
-    show: ({ ended, left, login }) =>
+    show: ({ id, ended, left, login }) =>
       ended &&
       left > 0 && (
-        <Allowed to="money.correct">
-          <PageLink href={`/admin/refunds/leavers?q=${login}`} size="sm">
-            {say("visitors.refund")}
-          </PageLink>
-        </Allowed>
+        <Group gap="xs">
+          <Allowed to="money.refund">
+            <LeaverPayOutButton id={id} name={say("visit.name")} amount={left} />
+          </Allowed>
+          <Allowed to="money.correct">
+            <PageLink href={`/admin/refunds/leavers?q=${login}`} size="sm">
+              {say("visitors.refund")}
+            </PageLink>
+          </Allowed>
+        </Group>
       ),
   },
 ];

@@ -2,7 +2,6 @@
 // types the amount, and presses Enter.
 import { Alert, Anchor, Group, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
-import { useSearchParams } from "wouter";
 import type { TillView } from "#features/tills/routes.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
@@ -11,8 +10,6 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
-import { useApi } from "#shared/queries.ts";
-import { useSession } from "#shared/sign-in/session.tsx";
 import { nameActor } from "#words/actors.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
@@ -21,22 +18,10 @@ import { Allowed } from "../parts/permissions.tsx";
 import { LastClosings } from "./closings.tsx";
 import { CoinAcceptors } from "./coin-acceptors.tsx";
 import { CountForm, DepositForm } from "./count.tsx";
+import { useTills } from "./own-till.ts";
 import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
-
-/** Chooses one of this box's tills: the one named in the URL, else the one this cashier opened, else the first. */
-function useTills() {
-  const { login } = useSession();
-  const [search] = useSearchParams();
-  const { data, error } = useApi("GET /api/v1/tills");
-  const localTills = data?.tills.filter(({ automatic, here }) => here && !automatic) ?? [];
-  const till =
-    localTills.find(({ name }) => name === search.get("till")) ??
-    localTills.find(({ open }) => open?.by === login) ??
-    localTills[0];
-  return { tills: data?.tills, localTills, till, error };
-}
 
 export function CashDeskPage() {
   const { say } = useWords();

@@ -1,16 +1,50 @@
 // Form that pays credit back in cash, at tills that allow pay-outs.
 import { Group } from "@mantine/core";
 import type { TillPersonView, TillView } from "#features/tills/routes.ts";
-import { useApiAction } from "#shared/actions.ts";
+import { useApiAction, useToast } from "#shared/actions.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
+import { useTills } from "./own-till.ts";
 
 interface Props {
   readonly till: TillView;
-  readonly person: TillPersonView;
+  readonly person: Pick<TillPersonView, "login" | "name" | "own" | "usable" | "credit">;
   readonly done: (sentence: string) => void;
+}
+
+interface LeaverProps {
+  readonly id: string;
+  readonly name: string;
+  readonly amount: TillPersonView["own"];
+}
+
+/** Pays somebody whom the desk no longer finds, if the cashier's till is open and may pay out. */
+export function LeaverPayOutButton({ id, name, amount }: LeaverProps) {
+  const { say } = useWords();
+  const { till } = useTills();
+  const toast = useToast();
+  if (!till?.open || !till.paysOut) return undefined;
+  return (
+    <AsideButton
+      size="compact-sm"
+      label={say("till.way.pay-out")}
+      title={say("till.named", { name: till.title })}
+    >
+      {(close) => (
+        <PayOutForm
+          till={till}
+          person={{ login: id, name, own: amount, credit: amount }}
+          done={(sentence) => {
+            toast({ sentence });
+            close();
+          }}
+        />
+      )}
+    </AsideButton>
+  );
 }
 
 export function PayOutForm({ till, person, done }: Props) {

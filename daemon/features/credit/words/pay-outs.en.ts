@@ -5,7 +5,7 @@ export const payOuts = {
   "money.card-sale": "card purchase",
   "menu.leavers": "People who left",
   "admin.page.pay-outs": "Credit of people who left",
-  "payouts.hint": "Pay them back, then record the reference here.",
+  "payouts.hint": "Record a transfer here with its reference. Cash goes through an open till.",
   "payouts.none": "No credit to pay back.",
   "payouts.none.hint": "People who left with credit will appear here.",
   "payouts.reference": "Reference of the payment",

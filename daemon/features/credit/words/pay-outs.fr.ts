@@ -8,7 +8,7 @@ export const payOuts: Translation<typeof english> = {
   "money.card-sale": "achat d'une carte",
   "menu.leavers": "Départs",
   "admin.page.pay-outs": "Crédit des personnes parties",
-  "payouts.hint": "Remboursez-les, puis notez la référence ici.",
+  "payouts.hint": "Notez ici un virement avec sa référence. Les espèces passent par une caisse ouverte.",
   "payouts.none": "Aucun crédit à rembourser.",
   "payouts.none.hint": "Les personnes parties avec du crédit apparaîtront ici.",
   "payouts.reference": "Référence du paiement",

@@ -76,7 +76,7 @@ export const cashDesk = {
   "till.most": "Most cash it may hold",
   "till.most.hint": "Empty: no limit.",
   "till.pays-out": "May pay money out",
-  "till.pays-out.hint": "For leavers. Not allowed for a public cash desk that only receives.",
+  "till.pays-out.hint": "For refunds and vouchers. Not allowed for a public cash desk that only receives.",
   "till.remove": "Remove the till",
   "till.closings.hint": "Days, months and years close by themselves. Totals never restart.",
   "till.closings.all": "All closings",

@@ -81,7 +81,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.most": "Espèces au maximum",
   "till.most.hint": "Vide : pas de limite.",
   "till.pays-out": "Peut rendre de l'argent",
-  "till.pays-out.hint": "Pour les départs. Interdit à une régie de recettes.",
+  "till.pays-out.hint": "Pour les remboursements et les bons. Interdit à une régie de recettes.",
   "till.remove": "Retirer la caisse",
   "till.closings.hint":
     "Les jours, mois et années se clôturent tout seuls. Les totaux ne repartent jamais de zéro.",
