@@ -80,7 +80,7 @@ test("the desk pays what an ended visit has left out of its till", {
   const body = { amount: money(8_000), reason: "smudged" };
   await client.call("POST /api/v1/users/{login}/top-ups", { params, once: "smudged-copies", body });
   await client.call("DELETE /api/v1/users/{login}", { params });
-  const { page, picture } = await openConsole(t, box, {}, "admin.page.visitors");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/visitors");
   const payOut = page.getByRole("button", { name: words("till.way.pay-out") });
   await payOut.waitFor();
   await picture("visitor-cash");

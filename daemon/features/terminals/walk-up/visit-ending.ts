@@ -1,7 +1,6 @@
 // Ends the stay of a visitor at a copier: it waits for their last coin and their last page, has their change
 // given, and builds their receipt. It can be run again after a restart.
 import type { Core } from "#core.ts";
-import { defined } from "#domain/defined.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { VisitEnding } from "#domain/printers/copy-offer.ts";
@@ -46,7 +45,10 @@ export async function settleVisit(parts: EndingParts, leaver: Leaver): Promise<V
   const receipt = buildVisitReceipt(parts, rows);
   const link = `${parts.origin("any-box")}/guest?receipt#${createReceiptKey(parts, rows)}`;
   const kept = returnableCredit(parts, user);
-  return defined({ receipt: receipt && { ...receipt, link }, kept: kept > 0 ? kept : undefined });
+  const credit = kept > 0 ? { kept } : {};
+  if (!receipt) return credit;
+  const { at: _at, issuer: _issuer, vat: _vat, ...shown } = receipt;
+  return { receipt: { ...shown, link }, ...credit };
 }
 
 async function countRows(parts: EndingParts, user: UserId): Promise<number> {
