@@ -239,6 +239,26 @@ test("a command that writes an oversized value fails without affecting others", 
   );
 });
 
+test("a burst of large writes is split into transactions that the store accepts", async () => {
+  const store = world.intercepted();
+  const executor = createExecutor<number, string, undefined>({
+    store,
+    projection: (store as unknown as { projection: Projection }).projection,
+    stamp: () => undefined,
+    decide: (n) => ({
+      outcome: "done",
+      reads: new Map(),
+      writes: new Map([[`large-${n}`, "x".repeat(storeLimits.valueLength)]]),
+    }),
+  });
+  const fitting = Math.floor(storeLimits.valueBytes / storeLimits.valueLength);
+  await Promise.all(Array.from({ length: fitting + 2 }, (_, n) => executor.propose(n)));
+  assert.deepEqual(
+    store.commits.map(({ writes }) => writes.length),
+    [fitting, 2],
+  );
+});
+
 test("a command that reads or writes an invalid key fails without affecting others", async () => {
   const store = world.intercepted();
   const executor = createExecutor<{ reads?: string; writes: string }, string, undefined>({

@@ -37,6 +37,11 @@ test("non-breaking spaces and old Mac line endings do not affect the settings", 
     assert.deepEqual(loadValid(typed), loadValid(text));
 });
 
+test("a duration may have a decimal point or a decimal comma", () => {
+  for (const typed of ["1.5 d", "1,5 d"])
+    assert.equal(loadValid(`spool:\n  holdHours: ${typed}\n`).spool.holdHours, 36, typed);
+});
+
 test("settings in the file apply, and the others keep their defaults", () => {
   const config = loadValid(`version: 1
 box: { name: library }

@@ -228,6 +228,15 @@ describe("querying the ledger", () => {
     kept.close();
   });
 
+  test("a period's totals count each page once, as black or as colour", () => {
+    const some = new Ledger();
+    some.addPrintedJob("ann", 500, "mixed", undefined, { impressions: 5, impressionsColor: 2, sheets: 5 });
+    const kept = booksOf(some.rows);
+    const { jobs, mono, color } = sumTakings(kept.file, 0, Number.MAX_SAFE_INTEGER);
+    assert.deepEqual({ jobs, mono, color }, { jobs: 1, mono: 3, color: 2 });
+    kept.close();
+  });
+
   test("a refund reduces the charged total on the day of the refund", () => {
     const some = new Ledger();
     some.addPrintedJob("ann", 500);

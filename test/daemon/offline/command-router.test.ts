@@ -6,7 +6,7 @@ import type { BoxId, CommandId, JobId, PriceName, UserId } from "#domain/ids.ts"
 import { money } from "#domain/money/money.ts";
 import { isFault } from "#runtime/faults.ts";
 import { keys } from "#state/storage/keys.ts";
-import { buildDocumentFacts, jobOf } from "../state/school.ts";
+import { buildDocumentFacts, hall, jobOf } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
@@ -223,6 +223,39 @@ test("an offline overdraft is capped per user and in total, and becomes a debt",
   await place.heal();
   assert.deepEqual([cluster.account.balance, cluster.account.owed], [-500, 500]);
   assertNoBreaches(cluster);
+});
+
+test("one user's offline overdraft leaves the others only the rest of the box's total", async (t) => {
+  const cluster = await new Cluster().found(0);
+  const karim = "u-karim" as UserId;
+  await cluster.must({
+    name: "add-user",
+    by: operator,
+    user: karim,
+    login: "karim",
+    displayName: "Karim",
+    limited: true,
+  });
+  const policy = {
+    overdraftEach: money(1_500),
+    overdraftAll: money(2_000),
+    unlimitedEach: money(0),
+    idleMs: 1,
+  };
+  const place = await OfflineBox.open(t, cluster, "box-1", { policy });
+  await place.accept("j1", 3);
+  await place.accept("j2", 2, karim);
+  await place.accept("j3", 1, karim);
+  await place.cut();
+  await place.settle(await place.reserve("j1"), 3);
+  const asKarim = {
+    name: "reserve",
+    by: { kind: "user", name: "karim" },
+    printer: hall,
+    settler: place.box,
+  } as const;
+  assert.match(JSON.stringify(await place.ask({ ...asKarim, job: "j2" as JobId })), /account-limit-reached/);
+  await place.must({ ...asKarim, job: "j3" as JobId });
 });
 
 test("an offline box does not release a job stored on or handed to another box", async (t) => {

@@ -54,6 +54,24 @@ test("a card left on the reader neither interrupts PIN entry nor undoes a sign-o
   assert.equal(state(), "checking", "taken up and shown again");
 });
 
+test("a late answer about one user's PIN neither admits nor refuses the next user", () => {
+  const life = new TerminalSimulation();
+  const enterPin = (card: string) => {
+    life.receive({ name: "card", number: card });
+    life.receive({ name: "known", id: life.lastId, person: { ...(people[card] as Person), hasPin: true } });
+    press(life, "4", "7", "1", "1", "enter");
+    return life.lastId;
+  };
+  const earlier = enterPin("card-amelie");
+  const current = enterPin("card-karim");
+  life.receive({ name: "pin-right", id: earlier });
+  assert.equal(life.session.state.name, "checking-pin");
+  life.receive({ name: "failed", id: earlier, problem: refuse("sign-in-failed") });
+  assert.equal(life.session.state.name, "checking-pin");
+  life.receive({ name: "pin-right", id: current });
+  assert.equal(life.session.state.name, "opening");
+});
+
 test("a user who signs out by mistake can tap their card again immediately", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "back");

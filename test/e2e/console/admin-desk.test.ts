@@ -1,4 +1,4 @@
-// Counts the clicks that a school office's everyday tasks take, starting from the console's home page.
+// Tests a school office's everyday tasks, and counts the clicks that they take from the console's home page.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -118,4 +118,21 @@ test("an administrator gives each pupil of a class 2 € in a few clicks", { ski
     [(await fetchUser(box, "eleve-55")).balance, (await fetchUser(box)).balance],
     [20_000, 50_000],
   );
+});
+
+test("whoever counts a till is told whether money is missing or too much", { skip, timeout }, async () => {
+  const { box } = await shared();
+  await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: {} });
+  await box.quoin("till", "open", "desk", "--float", "10");
+  const { page } = await consoleOn("/admin/cash-desk");
+  await page.getByRole("button", { name: words("till.count"), exact: true }).click();
+  const dialog = page.getByRole("dialog");
+  for (const [counted, warning] of [
+    ["9,50", /^Il manque 0,50/],
+    ["12", /^2,00.€ de trop/],
+  ] as const) {
+    await dialog.getByLabel(words("till.form.cash")).fill(counted);
+    await dialog.getByRole("button", { name: words("till.count.act") }).click();
+    assert.match((await dialog.getByRole("alert").textContent()) ?? "", warning);
+  }
 });

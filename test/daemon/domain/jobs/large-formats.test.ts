@@ -55,6 +55,15 @@ test("a page above A3 costs its own factor, or else its area or its length", () 
   assert.equal(costOf(base, banner), 3400, "without a price, it costs 1.7 times A0, which costs as A3");
 });
 
+test("a colour poster costs the colour rate, by area or by length", () => {
+  const sizes = new OddSizes();
+  const pages = [{ color: true, size: sizes.classOf(...toPoints(banner)) }];
+  const facts = packFacts({ pages, ...sizes.facts, copiesInside: 1, engine: "" });
+  const costBy = (by: "area" | "length"): number =>
+    quoteDocument(facts, plainTicket, { ...base, largeFormat: { ...largeFormat, by } }).total;
+  assert.deepEqual([costBy("area"), costBy("length")], [340_000, 400_000]);
+});
+
 test("every size that can have a price has a name", () => {
   assert.deepEqual(pricedSizes.toSorted(), [...Object.keys(paperNames), "large", "other"].toSorted());
 });

@@ -18,7 +18,7 @@ import type { JobRow } from "#domain/money/ledger.ts";
 import { money, zero } from "#domain/money/money.ts";
 import type { CopierService, CopierTerms } from "#domain/printers/copier.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { listAffordableFunctions } from "#features/copiers/allowed-functions.ts";
+import { deductPagesElsewhere, listAffordableFunctions } from "#features/copiers/allowed-functions.ts";
 import type { UnbookedPages } from "#features/copiers/copier-state-file.ts";
 import type { Command } from "#state/commands.ts";
 import { answerQuery } from "#state/queries.ts";
@@ -100,6 +100,16 @@ test("a user with credit can copy beyond their free pages only if the quota allo
   assert.equal(openFunctions(offering({ pages: 5 }, "credit"), 5), "copy copy-color");
   assert.equal(openFunctions(offering({ pages: 5 }, "refuse"), 5), "");
   assert.equal(openFunctions(offering({ color: 1 }, "refuse"), 0, 1), "copy");
+});
+
+test("unbooked copies at another copier all use the page quota, and only colour ones the colour quota", () => {
+  const world = createSchool(money(50_000));
+  world.apply(new Map([[keys.copier(copier), { name: copier, address: "", interface: "coin-box" }]]));
+  setQuota(world, person, { pages: 20, color: 5 });
+  const terms = answerQuery({ name: "copier-terms", copier, user: amelie }, reader(world)) as CopierTerms;
+  const unbooked = { service: "copy", mono: 6, color: 2, at: world.now, user: amelie } as UnbookedPages;
+  const left = deductPagesElsewhere(terms, unbooked, terms);
+  assert.deepEqual([left.pages, left.colorPages], [12, 3]);
 });
 
 test("photocopies are free within the user's quota even if an unreachable box has reserved those free pages", () => {

@@ -234,3 +234,11 @@ test("colour counts after a return to black, and in a recalled palette, an overl
   ])
     assert.equal(summarize(`\x1bE${commands}`), expected, JSON.stringify(commands));
 });
+
+test("in PCL XL only the pages with coloured ink count as colour", () => {
+  // BeginPage, three bytes as the attribute RGBColor, SetBrushSource, EndPage.
+  const page = (rgb: string): string => `\x43\xc8\xc0\x03${rgb}\xf8\x0b\x63\x44`;
+  const [black, red] = [page("\x00\x00\x00"), page("\xff\x00\x00")];
+  const header = "\x1b%-12345X@PJL ENTER LANGUAGE=PCLXL\n) HP-PCL XL;2;0\n";
+  assert.equal(summarize(`${header}${black}${red}${black}`), "aAa x1");
+});
