@@ -197,7 +197,7 @@ export class SchoolYear {
     const before = this.#quotaOf(group);
     const after: Quota | undefined = quota && {
       owner: { kind: "group", name: group },
-      limits: { ...(before?.span === quota.span ? before.limits : {}), pages: quota.pages },
+      limits: { ...keepLimits(before, quota.span), pages: quota.pages },
       ...defined({ offered: before?.offered }),
       span: quota.span,
       zone,
@@ -263,14 +263,15 @@ export class SchoolYear {
   }
 }
 
-/**
- * A quota has one period, so its limits on colour and money cannot stay when the pages get another. Without them
- * a quota that offers would offer every page in colour.
- */
+/** A quota has one period, so its limits cannot stay when the pages get another. A limit of 0 fits any period. */
+const keepLimits = (quota: Quota | undefined, span: Span): Quota["limits"] =>
+  Object.fromEntries(
+    Object.entries(quota?.limits ?? {}).filter(([, limit]) => quota?.span === span || limit === 0),
+  );
+
+/** Without its limits on colour and money, a quota that offers would offer every page in colour. */
 const wouldWidenOffer = (quota: Quota | undefined, span: Span): boolean =>
-  quota?.offered !== undefined &&
-  quota.span !== span &&
-  (quota.limits.color ?? quota.limits.amount) !== undefined;
+  quota?.offered !== undefined && quota.span !== span && Boolean(quota.limits.color || quota.limits.amount);
 
 /** The rows of those who stay or come. */
 const rowsOf = (planned: PlannedImport): readonly PersonRow[] =>

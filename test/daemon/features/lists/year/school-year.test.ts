@@ -157,10 +157,10 @@ test("the school-year import does not add a pupil to the chosen group if their c
   );
 });
 
-test("a page quota set by the school-year import keeps the group's colour limit, and is refused if their periods differ", async () => {
+test("a page quota set by the school-year import keeps the group's colour limit, and is refused if their periods differ unless it is 0", async () => {
   await using it = await startSchool();
-  const begin = async (span: string) => {
-    const body = { pages: 100, color: 20, span, offered: true };
+  const begin = async (span: string, color = 20) => {
+    const body = { pages: 100, color, span, offered: true };
     await requestApi(it.web, "PUT", "/api/v1/quotas/group/students", { body });
     const { json } = await requestApi(it.web, "POST", `/api/v1/school-year?${query(it)}`, list);
     return [json.code, it.box.deps.accounting.query({ name: "quotas" })[0]?.limits];
@@ -168,4 +168,5 @@ test("a page quota set by the school-year import keeps the group's colour limit,
   assert.deepEqual(await begin("month"), ["bad-input", { pages: 100, color: 20 }]);
   assert.equal((await requestApi(it.web, "GET", "/api/v1/users/new")).status, 404);
   assert.deepEqual(await begin("year"), [undefined, { pages: 500, color: 20 }]);
+  assert.deepEqual(await begin("month", 0), [undefined, { pages: 500, color: 0 }]);
 });
