@@ -34,10 +34,16 @@ export function StageBadge({ lease: { stage }, isPill = false }: Props & { reado
   );
 }
 
-export function RunningAccount({ account }: Required<Pick<LeaseView, "account">>) {
+export function RunningAccount({
+  account,
+  overbilled,
+}: {
+  readonly account: NonNullable<LeaseView["account"]>;
+  readonly overbilled: LeaseView["overbilled"];
+}) {
   const { language, currency } = useWords();
   const [head = [], ...rows] = tabulateAccount(language, currency, account);
-  const [claim, ...missing] = describeAccount(language, currency, account);
+  const [claim, ...missing] = describeAccount(language, currency, account, overbilled);
   return (
     <>
       <Text fw={600}>{claim}</Text>

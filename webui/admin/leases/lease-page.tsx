@@ -81,7 +81,7 @@ function LeaseRecord({ lease, checks }: Props) {
       <RecordColumns side={facts}>
         {account && (
           <Section title={say("lease.account")}>
-            <RunningAccount account={account} />
+            <RunningAccount account={account} overbilled={lease.overbilled} />
           </Section>
         )}
         <Section title={say("lease.invoices")} isBare>

@@ -93,7 +93,7 @@ function describeLease(context: Context, lease: LeaseView): Lines {
             place === 0 ? [{ text }, ([name]) => name] : [{ text }, (row) => row[place], "right"],
         ),
       ),
-      describeAccount(language, currency, account),
+      describeAccount(language, currency, account, lease.overbilled),
       "",
     ],
     formatCosts(context, [lease]),

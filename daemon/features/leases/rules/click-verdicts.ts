@@ -69,6 +69,7 @@ export interface JudgedCounter {
 
 /** A figure between the least and the most agrees if this much of it is proven. */
 const provenShare = 0.95;
+const a3Doubts: readonly InvoiceDoubt[] = ["no-a3", "a3-once", "a3-unstated"];
 
 export function openCounter(
   terms: LeaseTerms,
@@ -235,7 +236,11 @@ function addCounterView({ counter: proven, doubts: allowedFor }: Judged, plain: 
   const { least, most, excess, amount } = plain.counter;
   // If the counter alone covers the billed clicks, doubts about A3 do not matter.
   const isCovered = plain.counter.verdict === "agrees" || plain.counter.verdict === "under";
-  const doubts = isCovered ? plain.doubts : [...plain.doubts, ...allowedFor];
+  // Nor do they if no reading bounds the count, and the clicks exceed it even with every side counted twice.
+  const isBeyondA3 = proven.most === undefined && most !== undefined && proven.billed > 2 * most;
+  const doubts = isCovered
+    ? plain.doubts
+    : [...plain.doubts, ...allowedFor].filter((doubt) => !(isBeyondA3 && a3Doubts.includes(doubt)));
   if (most === undefined || most === proven.most) return { counter: proven, doubts: allowedFor };
   // Without an upper bound, a small difference may be pages from before the first reading or after the last.
   const explained = proven.most === undefined ? Math.abs(proven.billed) * (1 - provenShare) : 0;

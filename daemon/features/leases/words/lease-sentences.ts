@@ -21,6 +21,12 @@ interface Account {
   readonly amount: number;
 }
 
+interface Overbilled {
+  readonly verdict: "over" | "above";
+  readonly count: number;
+  readonly amount: number;
+}
+
 interface Cost extends Period {
   readonly basis: "counters" | "total" | "jobs";
   readonly hasBreak: boolean;
@@ -122,9 +128,7 @@ export function describeForecast(
 export function describeOverbilled(
   language: Language,
   currency: string,
-  overbilled:
-    | { readonly verdict: "over" | "above"; readonly count: number; readonly amount: number }
-    | undefined,
+  overbilled: Overbilled | undefined,
 ): string {
   if (!overbilled) return "";
   const { verdict, count, amount } = overbilled;
@@ -185,14 +189,15 @@ export function tabulateAccount(
   ];
 }
 
-/** Says what the lessor owes, and then which invoices the account lacks. */
+/** Says what the lessor owes or has to explain, and then which invoices the account lacks. */
 export const describeAccount = (
   language: Language,
   currency: string,
   { amount, missing }: Account,
+  overbilled: Overbilled | undefined,
 ): string[] => [
   amount > 0
     ? say(language, "lease.account.claim", { amount: formatCents(language, amount, currency) })
-    : say(language, "lease.account.no-claim"),
+    : describeOverbilled(language, currency, overbilled) || say(language, "lease.account.no-claim"),
   ...missing.map((days) => say(language, "lease.account.missing", { days: describeDays(language, days) })),
 ];

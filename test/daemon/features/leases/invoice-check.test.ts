@@ -5,6 +5,7 @@ import { money, zero } from "#domain/money/money.ts";
 import type { MeterReading } from "#domain/printers/meter-reading.ts";
 import { checkPrices } from "#features/leases/rules/invoice-prices.ts";
 import { a3Rules, type Invoice, type LeaseTerms } from "#features/leases/rules/lease.ts";
+import { describeAccount } from "#features/leases/words/lease-sentences.ts";
 import { fc } from "#test/runner/properties.ts";
 import { dailyReadings, keepAccount, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 
@@ -213,6 +214,18 @@ test("if a lease has no A3 terms, no refund is claimed for extra billed pages th
     [3_900, 4_210].map((clicks) => judge(clicks, atNoon).verdict),
     ["unproven", "above"],
   );
+  assert.deepEqual(
+    [4_210, 9_000].map((clicks) => judge(clicks, atNoon).doubts.includes("a3-unstated")),
+    [true, false],
+    "A3 is no reason for more than twice the count",
+  );
+});
+
+test("a lease's running account is headed by its doubtful invoices while no amount is proven", () => {
+  const account = { counters: [], rent: { billed: 0, due: 0 }, missing: [], amount: 0 };
+  const doubtful = { verdict: "above", count: 1, amount: 0 } as const;
+  assert.deepEqual(describeAccount("fr", "EUR", account, doubtful), ["1 facture à éclaircir"]);
+  assert.deepEqual(describeAccount("fr", "EUR", account, undefined), ["Aucun montant à réclamer."]);
 });
 
 test("if a lease invoice has both a wrong price and a wrong page count, the refund claimed is the amount billed minus due", () => {
