@@ -9,7 +9,7 @@ import { computeVisitBill } from "#features/people/index.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import type { routes } from "./routes.ts";
 
-/** Limit on the people that a search returns. */
+/** Limit on the open accounts that a search returns, and on the closed ones. */
 const maxSearchResults = 8;
 
 /**
@@ -24,7 +24,7 @@ function findVisitorByCode({ accounting, secrets }: Core, code: string): User | 
   return user?.visit === undefined ? undefined : user;
 }
 
-/** Lists the matching people with their credit. A card or a code matches only its owner. */
+/** Lists the matching people with their credit, then those who left with a balance. A card or a code matches only its owner. */
 export function findPayers(
   core: Core,
   search: string,
@@ -34,15 +34,10 @@ export function findPayers(
     accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ??
     findVisitorByCode(core, search);
   const words = splitSearchWords(search);
-  const query = {
-    name: "people",
-    sort: "name",
-    down: false,
-    words,
-    closed: false,
-    limit: maxSearchResults,
-  } as const;
-  const found = owner ? [owner] : accounting.query(query).users;
+  const query = { name: "people", sort: "name", down: false, words, limit: maxSearchResults } as const;
+  const found = owner
+    ? [owner]
+    : [false, true].flatMap((closed) => accounting.query({ ...query, closed }).users);
   return {
     people: found.map((user) => {
       const { id, login, name, department, limited } = user;
@@ -54,7 +49,7 @@ export function findPayers(
         spendable,
         credit: credit ? creditOf(credit) : 0,
         own,
-        ...defined({ department, usable }),
+        ...defined({ department, usable, closedId: user.closed ? id : undefined }),
         ...(limited && debt > 0 ? { debt } : {}),
         ...(user.visit === undefined ? {} : { visit: computeVisitBill(core, user) }),
       };

@@ -119,6 +119,10 @@ const person = z.object({
   ),
   debt: moneyOut.exactOptional().describe("The person's debt. Absent if they owe nothing."),
   visit: visitBill.exactOptional(),
+  closedId: z
+    .string()
+    .exactOptional()
+    .describe("The id of a closed account. Pay out to this id, because the login may have been reused."),
 });
 export type TillPersonView = z.output<typeof person>;
 

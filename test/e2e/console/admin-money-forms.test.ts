@@ -115,13 +115,18 @@ test("the console records a former user's remaining credit as paid out", { skip,
   const { box } = await shared();
   await addPerson(box, { login: "hugo", name: "Hugo Petit", card: "04A1B2" });
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "hugo" }, query: {} });
-  const { page, picture } = await consoleOn("/admin/refunds/leavers");
+  const { page, picture } = await consoleOn("/admin/accounts?show=left");
+  await page.getByRole("link", { name: "Hugo Petit" }).click();
+  await page.getByText(say("fr", "admin.account.closed.hint")).waitFor();
+  await picture("leaver");
+  await page.getByRole("link", { name: say("fr", "visitors.refund"), exact: true }).click();
   await page.getByRole("checkbox", { name: /Hugo Petit/ }).check();
   await page.getByLabel(say("fr", "payouts.reference")).fill("SEPA 118");
   await picture("pay-outs");
   await page.keyboard.press("Enter");
   await waitForAmount(page.getByRole("status").filter({ hasText: /5,00/ }));
   assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
+  await page.getByPlaceholder("Filtrer la liste").clear();
   await page.getByText(fill("fr", "payouts.none", {})).waitFor();
 });
 

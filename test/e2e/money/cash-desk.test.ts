@@ -7,7 +7,7 @@ import { money } from "#domain/money/money.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { fill, type Key } from "#words/index.ts";
-import type { TestBox } from "../support/box-process.ts";
+import { addPerson, type TestBox } from "../support/box-process.ts";
 import { waitForAmount } from "../support/browser/amounts.ts";
 import {
   openBrowser,
@@ -17,7 +17,7 @@ import {
   type Window,
 } from "../support/browser/browser.ts";
 import { addAdministrator, openConsole, password } from "../support/browser/console.ts";
-import { shareHall } from "../support/hall.ts";
+import { shareHall, startHall } from "../support/hall.ts";
 import { readPrintedText } from "../support/on-paper.ts";
 
 const skip = needs("window");
@@ -25,7 +25,7 @@ const words = (key: Key, values = {}): string => fill("fr", key, values);
 const customerCount = isSweep ? 15 : 3;
 const shared = shareHall();
 
-async function openAsCashier(t: TestContext, box: TestBox): Promise<Window> {
+async function openAsCashier(t: TestContext, box: TestBox, paysOut = false): Promise<Window> {
   await addAdministrator(box);
   const params = { login: "carl" };
   await box.client.call("POST /api/v1/users", { body: { login: "carl", name: "Carl Petit" } });
@@ -33,7 +33,7 @@ async function openAsCashier(t: TestContext, box: TestBox): Promise<Window> {
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["cashier"] } });
   await box.client.call("PUT /api/v1/tills/{till}", {
     params: { till: "cdi" },
-    body: { title: "CDI", mostHeld: 1_000_000 },
+    body: { title: "CDI", mostHeld: 1_000_000, paysOut },
   });
   const window = await openWindow(t, await openBrowser(t));
   await signInDirectly(window, box, "carl");
@@ -50,6 +50,32 @@ async function serve(page: Page, card: string, amount: string): Promise<void> {
   await page.keyboard.type(amount);
   await page.keyboard.press("Enter");
 }
+
+test("a cashier pays out a person who left, and Enter does not choose between namesakes", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const body = { login: "jean", name: "Jean Le Goff" };
+  const params = { login: body.login };
+  await addPerson(box, { ...body, card: "04A1B2" });
+  await box.client.call("DELETE /api/v1/users/{login}", { params, query: {} });
+  await box.client.call("POST /api/v1/users", { body });
+  const { page, picture } = await openAsCashier(t, box, true);
+  await page.getByLabel(words("till.float")).fill("50");
+  await page.keyboard.press("Enter");
+  await page.getByLabel(words("till.person")).fill("jean");
+  await page.keyboard.press("Enter");
+  await page.getByText(words("till.several")).waitFor();
+  await picture("cash-desk-namesakes");
+  await page.getByRole("button", { name: words("person.state.closed") }).click();
+  await page.getByLabel(words("admin.credit.reason")).fill("Départ");
+  await picture("cash-desk-leaver");
+  await page.keyboard.press("Enter");
+  await page.getByRole("status").filter({ hasText: "cdi-1" }).waitFor();
+  assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
+  assert.equal((await box.client.call("GET /api/v1/users/{login}", { params })).balance, 0);
+});
 
 test("a cashier tops up each customer by card, amount and Enter, and the till's totals include every receipt and reversal", {
   skip,

@@ -7,6 +7,7 @@ import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
@@ -22,11 +23,18 @@ interface Props {
 
 export function AccountActs({ user, changeCredit }: Props) {
   const { say } = useWords();
-  // A closed account accepts no payment or gift: its balance can only be paid back, as a correction.
+  // A closed account accepts no payment or gift: its balance can only be paid back or corrected.
   if (user.closed)
     return (
       <Allowed to="money.correct">
-        <Button onClick={() => changeCredit({ kind: "adjustment" })}>{say("admin.credit.adjustment")}</Button>
+        <Button variant="default" onClick={() => changeCredit({ kind: "adjustment" })}>
+          {say("admin.credit.adjustment")}
+        </Button>
+        {user.own > 0 && (
+          <LinkButton variant="filled" href={`/admin/refunds/leavers?q=${encodeURIComponent(user.login)}`}>
+            {say("visitors.refund")}
+          </LinkButton>
+        )}
       </Allowed>
     );
   return (

@@ -4,6 +4,7 @@ import { SegmentedControl } from "@mantine/core";
 import { Redirect, useSearchParams } from "wouter";
 import { AddButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { UserImportButton } from "../lists/import-people.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
@@ -44,6 +45,11 @@ export function AccountsPage() {
   return (
     <>
       <PageHead hint={say("admin.accounts.hint")}>
+        {group === "left" && (
+          <Allowed to="money.correct">
+            <LinkButton href="/admin/refunds/leavers">{say("visitors.refund")}</LinkButton>
+          </Allowed>
+        )}
         <Allowed to="people.change">
           <UserImportButton />
           {!withoutGuests && <AddGuestButton />}

@@ -56,7 +56,7 @@ export function PayOutForm({ till, person, done }: Props) {
     "POST /api/v1/tills/{till}/payouts",
     (paid: number) => ({
       params: { till: till.name },
-      body: { login: person.login, amount: paid, reason: reason.trim() },
+      body: { login: person.closedId ?? person.login, amount: paid, reason: reason.trim() },
     }),
     ({ receipt, balance }, paid) =>
       done(

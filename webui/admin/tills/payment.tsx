@@ -95,15 +95,16 @@ function PersonSearch({
     if (hasVoucher) done(undefined);
   }, [hasVoucher, done]);
   // A card reader types faster than the search responds, so on Enter look up the complete input directly.
-  const chooseFirstMatch = async (): Promise<void> => {
+  const chooseOnlyMatch = async (): Promise<void> => {
     if (search === "") return;
     const found = await callApi("GET /api/v1/tills/{till}/people", request);
-    const [first] = found.people;
-    if (first) choose(first);
+    const [first, another] = found.people;
+    if (another) form.setFieldError("typed", say("till.several"));
+    else if (first) choose(first);
     else if (!found.voucher) showNotFound();
   };
   return (
-    <Form onSubmit={form.onSubmit(() => void chooseFirstMatch().catch(showNotFound))} gap="xs">
+    <Form onSubmit={form.onSubmit(() => void chooseOnlyMatch().catch(showNotFound))} gap="xs">
       <TextField
         size="lg"
         label={say("till.person")}
@@ -114,20 +115,24 @@ function PersonSearch({
         autoFocus
       />
       {people.map((person) => (
-        <UnstyledButton key={person.login} className={classes.person} onClick={() => choose(person)}>
+        <UnstyledButton
+          key={person.closedId ?? person.login}
+          className={classes.person}
+          onClick={() => choose(person)}
+        >
           <span className={classes.name}>
             {person.name}
             <Hint span>
-              {person.visit ? (
+              {person.visit && !person.closedId ? (
                 <BillLine bill={person.visit} />
               ) : (
-                [person.login === person.name ? undefined : person.login, person.department]
-                  .filter(Boolean)
-                  .join(" · ")
+                <Identity person={person} />
               )}
             </Hint>
           </span>
-          <span className="figures">{money(person.visit?.due ?? person.credit)}</span>
+          <span className="figures">
+            {money(person.visit && !person.closedId ? person.visit.due : person.credit)}
+          </span>
         </UnstyledButton>
       ))}
       {voucher && (
@@ -147,6 +152,14 @@ function PersonSearch({
   );
 }
 
+/** Tells namesakes apart. */
+function Identity({ person: { login, name, department, closedId } }: { readonly person: TillPersonView }) {
+  const { say } = useWords();
+  return [login !== name && login, department, closedId && say("person.state.closed")]
+    .filter(Boolean)
+    .join(" · ");
+}
+
 interface CustomerPanelProps {
   readonly till: TillView;
   readonly person: TillPersonView;
@@ -155,14 +168,18 @@ interface CustomerPanelProps {
 }
 
 const operations = ["pay", "voucher", "pay-out"] as const;
-type Operation = (typeof operations)[number];
 
 /** Shows the user at the desk and the form for their payment, voucher or pay-out. */
 function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
   const { say, money } = useWords();
-  const [operation, setOperation] = useState<Operation>("pay");
-  const isAvailable = { pay: true, voucher: useIsServiceOn()("vouchers"), "pay-out": till.paysOut };
+  const isOpen = person.closedId === undefined;
+  const isAvailable = {
+    pay: isOpen,
+    voucher: useIsServiceOn()("vouchers") && isOpen,
+    "pay-out": till.paysOut,
+  };
   const availableOperations = operations.filter((each) => isAvailable[each]);
+  const [operation, setOperation] = useState(availableOperations[0]);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape goes back from any field inside
     <div onKeyDown={(event) => event.key === "Escape" && back()}>
@@ -172,6 +189,11 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             <Text fw={650} size="lg" truncate>
               {person.name}
             </Text>
+            {!person.visit && (
+              <Hint>
+                <Identity person={person} />
+              </Hint>
+            )}
             <Hint>{say("till.credit", { amount: money(person.credit) })}</Hint>
             <UsableNotice usable={person.usable} />
           </div>
@@ -179,12 +201,13 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             {say("till.other")}
           </Button>
         </Group>
-        {person.visit && <VisitorBill bill={person.visit} />}
+        {person.visit && isOpen && <VisitorBill bill={person.visit} />}
         {person.debt !== undefined && (
           <Text c="var(--quoin-danger)" size="sm">
             {say("debts.owed", { amount: money(person.debt) })}
           </Text>
         )}
+        {operation === undefined && <Text size="sm">{say("till.closed-account")}</Text>}
         {operation === "pay" && <AmountForm till={till} person={person} done={done} />}
         {operation === "voucher" && <VoucherCodeForm person={person} done={done} />}
         {operation === "pay-out" && <PayOutForm till={till} person={person} done={done} />}
@@ -197,9 +220,11 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
               </Button>
             ))}
         </Group>
-        <Allowed to="money.refund">
-          <Refunds login={person.login} />
-        </Allowed>
+        {isOpen && (
+          <Allowed to="money.refund">
+            <Refunds login={person.login} />
+          </Allowed>
+        )}
       </Stack>
     </div>
   );

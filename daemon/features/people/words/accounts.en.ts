@@ -52,7 +52,7 @@ export const accounts = {
   "admin.account.release.manual": "show their list",
   "admin.account.release.automatic": "print everything",
   "admin.account.administers.me": "Only another administrator can change your roles.",
-  "admin.account.closed.hint": "Pay back the remaining credit, then record it here.",
+  "admin.account.closed.hint": "Refund the remaining credit by transfer, or in cash at a till.",
 
   "admin.credit.balance": "balance {amount}",
   "admin.credit.top-up": "Take payment",

@@ -55,7 +55,7 @@ export const accounts: Translation<typeof english> = {
   "admin.account.release.manual": "afficher sa liste",
   "admin.account.release.automatic": "tout imprimer",
   "admin.account.administers.me": "Seul un autre administrateur peut changer vos rôles.",
-  "admin.account.closed.hint": "Remboursez le crédit restant, puis notez-le ici.",
+  "admin.account.closed.hint": "Remboursez le crédit restant par virement, ou en espèces à la caisse.",
 
   "admin.credit.balance": "solde {amount}",
   "admin.credit.top-up": "Encaisser",

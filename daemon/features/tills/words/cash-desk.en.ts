@@ -38,6 +38,8 @@ export const cashDesk = {
     one: "{n} other document can't print yet, and isn't counted.",
     other: "{n} other documents can't print yet, and aren't counted.",
   },
+  "till.several": "Several people match. Choose one.",
+  "till.closed-account": "This till pays nothing out. The accountant refunds people who left.",
   "till.nobody": "No card, name or voucher matches.",
   "till.paid": "Receipt {receipt}: {amount} added for {name}. Credit now: {balance}.",
   "till.paid.visitor": "Receipt {receipt}: {amount} taken. The visitor now types their code at the printer.",

@@ -41,6 +41,8 @@ export const cashDesk: Translation<typeof english> = {
     one: "{n} autre document n'est pas encore imprimable, ni compté.",
     other: "{n} autres documents ne sont pas encore imprimables, ni comptés.",
   },
+  "till.several": "Plusieurs personnes correspondent. Choisissez la bonne.",
+  "till.closed-account": "Cette caisse ne rend pas d'argent. Le comptable rembourse les personnes parties.",
   "till.nobody": "Aucune carte, aucun nom ni bon ne correspond.",
   "till.paid": "Reçu {receipt} : {amount} ajoutés pour {name}. Crédit : {balance}.",
   "till.paid.visitor":
