@@ -9,7 +9,7 @@ export type OfferRoom = Partial<QuotaUse>;
 export interface Offer {
   /** The offered sides, sheets and colour sides, and their value at list price (`amount`). */
   readonly use: QuotaUse;
-  /** What the quotas have left before this job. */
+  /** What the quotas have left before this job, including what a cut keeps from this box. */
   readonly left: OfferRoom;
   /** Set if the job goes beyond a quota: it is then refused, or the rest is paid from credit. */
   readonly beyond?: BeyondQuota;

@@ -93,7 +93,6 @@ export const limits = {
   "quota.left": "{left} of {limit} left",
   "quota.idle": "Not used while a budget or the establishment pays",
   "quota.next": "Back to {limit} on {day}",
-  "quota.aside": "{amount} set aside for {box}",
   "quota.aside.cut-off": "{amount} set aside for {box}, which is cut off",
   "quota.pages": "Pages",
   "quota.color": "Colour pages",

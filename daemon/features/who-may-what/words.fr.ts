@@ -95,7 +95,6 @@ export const limits: Translation<typeof english> = {
   "quota.left": "Reste {left} sur {limit}",
   "quota.idle": "Sans effet tant qu'un budget ou l'établissement paie",
   "quota.next": "Revient à {limit} le {day}",
-  "quota.aside": "{amount} réservés pour {box}",
   "quota.aside.cut-off": "{amount} réservés pour {box}, isolé",
   "quota.pages": "Pages",
   "quota.color": "Pages couleur",

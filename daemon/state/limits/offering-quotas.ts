@@ -14,13 +14,19 @@ import {
 } from "#domain/limits/offered-pages.ts";
 import type { PrintUse, QuotaAccount } from "#domain/limits/quota.ts";
 import { type Measure, measureOf } from "#domain/limits/quota-usage.ts";
-import { availableCredit, type PlanRoom } from "#domain/money/account.ts";
+import { availableCredit, creditOf, type PlanRoom } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import { calendarOf } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
 import { countCovered, type PlannedQuota, readPlannedQuota } from "../storage/plan-room.ts";
 import type { KeyReader, TimedReader } from "../storage/transaction-view.ts";
-import { type CountedLimit, countingAccountOf, quotaLimitsFor } from "./remaining-quota.ts";
+import {
+  type CountedLimit,
+  countingAccountOf,
+  quotaAccountOf,
+  quotaLimitsFor,
+  unspentOf,
+} from "./remaining-quota.ts";
 
 /** One limit of a quota that offers what it counts. */
 export interface OfferCounter {
@@ -49,7 +55,10 @@ export function listOfferCounters(
       const account = countingAccountOf(view, limit, made);
       const measure = measureOf(limit.unit, account);
       const atHand = Math.max(0, availableCredit(account));
-      const unused = view.isAlone && !made ? atHand : Math.max(0, account.balance - account.reserved);
+      // A cut-off box may be counting in the pages that it was lent in the previous period.
+      const current =
+        view.isAlone && !made && quotaAccountOf(view, view.today ?? view.at, limit.owner, limit);
+      const unused = current ? Math.max(atHand, unspentOf(view, user.id, current)) : creditOf(account);
       return { limit, account, measure, unused, atHand };
     });
 }
@@ -82,8 +91,7 @@ export function planOffer(
   isCutOff: boolean,
 ): OfferPlan {
   const from = isCutOff ? "atHand" : "unused";
-  const left = computeOfferRoom(counters, from);
-  const sides = chooseOfferedSides(sequence, left);
+  const sides = chooseOfferedSides(sequence, computeOfferRoom(counters, from));
   const exceeded = counters.filter((each) => (sides.needed?.[each.measure] ?? 0) > each[from]);
   const refusing = exceeded.find(({ limit }) => limit.quota.offered?.beyond === "refuse");
   const beyond = {
@@ -91,7 +99,7 @@ export function planOffer(
     ...(isCutOff ? { cutOff: true as const } : {}),
   } as const;
   return {
-    offer: { use: sides.use, left, ...(sides.needed ? beyond : {}) },
+    offer: { use: sides.use, left: computeOfferRoom(counters, "unused"), ...(sides.needed ? beyond : {}) },
     sides,
     ...defined({ refusing }),
   };
@@ -107,7 +115,7 @@ export const extendCounters = (
   counters.map((counter) => {
     const quota = readPlannedQuota(view, counter.limit, room);
     const atHand = Math.max(counter.atHand, quota.lent + Math.min(quota.unlent, extraOf(counter.measure)));
-    return { ...counter, ...quota, atHand, unused: atHand };
+    return { ...counter, ...quota, atHand };
   });
 
 /** Offers as many more sides as the plan for a cut covers. Sides differ in value, so they are found by bisection. */

@@ -11,21 +11,20 @@ import {
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";
-import { availableCredit, creditOf } from "#domain/money/account.ts";
+import { creditOf } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { termKindOf } from "#domain/term-kind.ts";
 import type { PricedJob, RuledPrint } from "../decide/jobs/payer-and-print-checks.ts";
 import { findSizeQuestion } from "../decide/jobs/size-agreement.ts";
 import { openPurse } from "../decide/money/holds.ts";
-import { describeShare, lentAccountOf, quotaAccountOf, quotaLimitsFor } from "../limits/remaining-quota.ts";
+import { describeShare, quotaAccountOf, quotaLimitsFor, unspentOf } from "../limits/remaining-quota.ts";
 import { judgeStoredRight } from "../limits/rights.ts";
 import { budgetOfPurse, titleOfBudget } from "../money/budgets.ts";
 import { groupsOf } from "../people/groups.ts";
 import { findStoredGroup } from "../people/units.ts";
 import { calendarOf } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
-import { computeQuotaLeft, planRoomOf } from "../storage/plan-room.ts";
 import type { View } from "../storage/transaction-view.ts";
 
 /** What a decision had found when it ended. */
@@ -122,21 +121,20 @@ function nameOverruledGroup(view: View, { user, printer }: RuledPrint, refusal: 
 }
 
 function describeQuotas(view: View, { payer, activity, quote }: PricedJob): readonly ReleaseStep[] {
-  const limits = payer ? quotaLimitsFor(view, payer, activity) : [];
-  const room = payer && planRoomOf(view, payer.id);
-  const steps = limits.flatMap((limit) => {
+  if (!payer) return [pass("quota", "no-quota")];
+  const steps = quotaLimitsFor(view, payer, activity).flatMap((limit) => {
     const { owner, unit: limited, quota } = limit;
     // A quota that offers pages plays no part when a budget or the establishment pays.
     if (quota.offered && !quote.offered) return [];
     if (limited === "color" && quote.impressionsColor === 0) return [];
-    const account = (view.isAlone ? lentAccountOf : quotaAccountOf)(view, view.today, owner, limit);
+    const account = quotaAccountOf(view, view.today, owner, limit);
     const unit = measureOf(limited, account);
     const name =
       owner.kind === "user" ? undefined : (view.get(keys.unit(owner.kind, owner.name))?.title ?? owner.name);
     const offered = quota.offered && quote.offered?.use[unit];
     const facts = {
       unit,
-      left: room ? computeQuotaLeft(view, limit, room) : Math.max(0, availableCredit(account)),
+      left: unspentOf(view, payer.id, account),
       limit: account.limit,
       ...describeSpan(view, quota.span),
     };

@@ -61,7 +61,7 @@ export function offerSentences(reader: Reader, job: OfferedJob): readonly string
   const left = remainderText(reader, offer);
   const total = formatMoney(language, money(price), currency);
   const cut = offer.cutOff ? [say(language, "offer.cut-off")] : [];
-  if (offer.beyond === "refuse") return [...cut, say(language, "offer.too-few", { left })];
+  if (offer.beyond === "refuse") return offer.cutOff ? cut : [say(language, "offer.too-few", { left })];
   if (isWhollyOffered(job)) return [say(language, "offer.whole", { left })];
   if (offer.use.pages > 0) return [...cut, say(language, "offer.part", { n: offer.use.pages, total })];
   return [...cut, say(language, hasOfferedPart(offer) ? "offer.part.value" : "offer.none", { total })];

@@ -91,8 +91,8 @@ async function openSite(t: TestContext, commands: readonly Command[], settings: 
   const { box } = south;
   await cluster.must({ name: "report-box", by, box, overdraft: policy.overdraftAll }, box);
   for (const command of commands) await cluster.must(command);
-  const read = (): StateReader => {
-    const { replica } = south.offline;
+  const read = (place = south): StateReader => {
+    const { replica } = place.offline;
     const records = createRecordReader(replica);
     return {
       ...records,
@@ -392,6 +392,44 @@ test("a regular grant that falls due during a cut shows once, however many print
   assert.equal(south.seen.balance, 2_000);
   await healTo(2_000);
   assert.equal(debtOf(cluster.account), 0);
+});
+
+/** Opens a site where `south` was lent 10 of Amélie's 20 pages, and a second box. */
+async function lendPages(t: TestContext, commands: readonly Command[]) {
+  const site = await openSite(t, commands);
+  const { cluster, south, read } = site;
+  const north = await OfflineBox.open(t, cluster, "north");
+  const lineAt = (place: OfflineBox) =>
+    answerQuery({ name: "quota-lines", owner: { kind: "user", name: amelie } }, read(place))[0];
+  await south.showPresence();
+  await south.untilEqual(() => lineAt(north)?.aside, [{ box: south.box, amount: 10 }]);
+  return { ...site, north, lineAt };
+}
+
+for (const [how, commands] of [
+  ["with", [plan]],
+  ["without", []],
+] as const)
+  test(`offered pages that are lent to a box show as left everywhere, also during a cut ${how} a plan`, async (t) => {
+    const { north, south, lineAt, release } = await lendPages(t, [...commands, quota(20, "credit")]);
+    assert.equal(lineAt(north)?.left, 20);
+    await south.cut();
+    for (const [sides, left] of [
+      [8, 20],
+      [1, 12],
+    ] as const) {
+      assert.equal(lineAt(south)?.left, left);
+      const held = await release(sides);
+      assert.ok(!isRefusal(held));
+      assert.deepEqual(held.quote.offered?.left, { pages: left });
+      await south.settle(held, sides);
+    }
+  });
+
+test("a job that is too long for a quota is told all that is left, lent or not", async (t) => {
+  const { north } = await lendPages(t, [quota(20)]);
+  await north.accept("n1", 25);
+  assert.partialDeepStrictEqual(await north.release("n1"), { refused: "quota-reached", with: { pages: 20 } });
 });
 
 test("a quota's refusal names the cut only while that keeps pages away", async (t) => {

@@ -105,6 +105,14 @@ test("during a network split, a job that exceeds a box's share of the user's fre
   assert.deepEqual(paidAndUsed(cluster), [2_000, 20]);
 });
 
+test("a release that a cut keeps offered pages from still names all that are left", async (t) => {
+  const { north, south } = await setUp(t, "credit");
+  await south.cut();
+  await send(north, "n1", 12);
+  const outcome = await release(north, "n1", { waits: true, shown: money(1_000) });
+  assert.partialDeepStrictEqual(outcome, { quote: { offered: { use: { pages: 10 }, left: { pages: 20 } } } });
+});
+
 test("an offline box holds a direct-print job whose free pages it cannot reach, and the job gets them after reconnection", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "direct");
   await south.cut();

@@ -43,7 +43,7 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
         <Box py={7}>
           <QuotaLeftBar left={left} limit={limit} />
         </Box>
-        {listQuotaNotes(words, line)}
+        {listQuotaNotes(words, line).join(" · ")}
       </Figure>
     );
   });

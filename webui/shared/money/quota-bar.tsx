@@ -14,15 +14,18 @@ export const QuotaLeftBar = (rest: Rest) => (
   <Bar value={rest.left} of={rest.limit} isRunningOut={isRunningOut(rest)} />
 );
 
-/** Says that offered pages are not used, or else what a quota goes back to, and when. */
+/** Says that offered pages are not used, or else when a quota goes back, and what a cut-off box may have used of it. */
 export function listQuotaNotes({ say, money, count, language }: Words, line: QuotaLineView): string[] {
-  const { unit, limit, nextLimit = limit, next, isIdle } = line;
+  const { unit, limit, nextLimit = limit, next, isIdle, aside } = line;
   if (isIdle) return [say("quota.idle")];
-  const values = {
-    limit: unit === "amount" ? money(nextLimit) : count(nextLimit),
-    day: formatIsoDay(language, next),
-  };
-  return limit + nextLimit > 0 ? [say("quota.next", values)] : [];
+  const format = unit === "amount" ? money : count;
+  const values = { limit: format(nextLimit), day: formatIsoDay(language, next) };
+  return [
+    ...(limit + nextLimit > 0 ? [say("quota.next", values)] : []),
+    ...aside
+      .filter(({ cutOff }) => cutOff)
+      .map(({ box, amount }) => say("quota.aside.cut-off", { amount: format(amount), box })),
+  ];
 }
 
 /** `isOwn` is false for a quota that is shared, such as a department's, whose name is then shown. */
@@ -49,9 +52,6 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
         {[
           ...listQuotaNotes(words, line),
           ...(line.beyond && !line.isIdle ? [say(`quota.beyond.${line.beyond}`)] : []),
-          ...line.aside.map(({ box, amount: n, cutOff }) =>
-            say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: format(n), box }),
-          ),
         ].join(" · ")}
       </Text>
     </div>

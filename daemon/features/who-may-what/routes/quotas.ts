@@ -52,7 +52,7 @@ export const quotaLine = z
       .exactOptional()
       .describe("Set if these offered pages are not used, because a budget or the establishment pays."),
     used: z.int(),
-    left: z.int(),
+    left: z.int().describe("What is neither used nor reserved for a job, including `aside`."),
     ...offer,
     aside: z
       .array(

@@ -138,7 +138,11 @@ export function holdQuotas(
     if (amount === 0) continue;
     // Pages that cannot be refused still count, and the quota goes negative.
     if (amount > availableCredit(before) && shortfall === "refuse") {
-      const left = Math.max(0, availableCredit(before));
+      // A job that is too long even with what is lent to boxes is told all that is left.
+      const left = Math.max(
+        0,
+        !view.isAlone && amount > fundsOf(before) ? fundsOf(before) : availableCredit(before),
+      );
       const isWithheld =
         view.isAlone && left < unspentOf(view, payer.id, quotaAccountOf(view, view.today, each.owner, each));
       return refuseQuota(

@@ -227,6 +227,8 @@ function mentionOffer(
   const counters = choice?.allowsCredit ? listOfferCounters(view, user, activity) : [];
   const counting = counters.filter(({ measure }) => measure !== "color" || quote.impressionsColor > 0);
   const hasOffered =
-    quote.impressions > 0 && counting.length > 0 && counting.every(({ unused }) => unused > 0);
+    quote.impressions > 0 &&
+    counting.length > 0 &&
+    counting.every(({ unused, atHand }) => (view.isAlone ? atHand : unused) > 0);
   return hasOffered ? { ...refusal, with: { ...refusal.with, hasOffered: 1 } } : refusal;
 }

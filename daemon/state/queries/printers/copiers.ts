@@ -242,7 +242,7 @@ function describeOffer(
     defined({ user: user.id, box }),
   );
   const counters = listOfferCounters(state, user, activity).map((counter) => {
-    const unused = Math.max(0, counter.unused - copying[counter.measure]);
+    const unused = Math.max(0, (state.isAlone ? counter.atHand : counter.unused) - copying[counter.measure]);
     return { ...counter, unused, atHand: Math.min(unused, counter.atHand) };
   });
   if (counters.length === 0) return undefined;
