@@ -11,7 +11,7 @@ import { useTills } from "./own-till.ts";
 
 interface Props {
   readonly till: TillView;
-  readonly person: Pick<TillPersonView, "login" | "name" | "own" | "usable" | "credit">;
+  readonly person: Pick<TillPersonView, "login" | "closedId" | "name" | "own" | "usable" | "credit">;
   readonly done: (sentence: string) => void;
 }
 
@@ -21,7 +21,7 @@ interface LeaverProps {
   readonly amount: TillPersonView["own"];
 }
 
-/** Pays somebody whom the desk no longer finds, if the cashier's till is open and may pay out. */
+/** Pays somebody from the list of those who left, if the cashier's till is open and may pay out. */
 export function LeaverPayOutButton({ id, name, amount }: LeaverProps) {
   const { say } = useWords();
   const { till } = useTills();
