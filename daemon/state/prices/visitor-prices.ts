@@ -6,6 +6,7 @@ import type { User } from "#domain/people/user.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { Rehearsal } from "../release/release-explanation.ts";
 import { buildTrialJob } from "../release/trial-job.ts";
+import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
 
 interface PriceRange {
@@ -16,9 +17,16 @@ interface PriceRange {
 /** The prices of a one-sided page. A price is absent if no printer prints such a page for a visitor. */
 export interface VisitorPrice {
   readonly size: "a4" | "a3";
+  readonly paper: "a4" | "a3" | "letter" | "ledger";
   readonly mono?: PriceRange;
   readonly color?: PriceRange;
 }
+
+/** The usual and the large paper that go with an establishment's office paper. */
+const pricedPapers = {
+  a4: { a4: "a4", a3: "a3" },
+  letter: { a4: "letter", a3: "ledger" },
+} as const;
 
 /** Anybody can ask for these prices, so the work is bounded. */
 const maxTriedPrinters = 25;
@@ -42,7 +50,7 @@ export function listVisitorPrices(
   { queue, group }: { readonly queue: Queue; readonly group: string },
 ): VisitorPrice[] {
   const visitor = imagineVisitor(group);
-  const findRange = (size: VisitorPrice["size"], colorPages: number): PriceRange | undefined => {
+  const findRange = (size: VisitorPrice["paper"], colorPages: number): PriceRange | undefined => {
     const job = buildTrialJob(visitor.id, queue.name, {
       pages: 1,
       colorPages,
@@ -61,7 +69,11 @@ export function listVisitorPrices(
       .map(({ quote }) => quote.total);
     return prices.length > 0 ? { least: Math.min(...prices), most: Math.max(...prices) } : undefined;
   };
+  const papers = pricedPapers[state.get(keys.establishment)?.paper ?? "a4"];
   return (["a4", "a3"] as const)
-    .map((size) => ({ size, ...defined({ mono: findRange(size, 0), color: findRange(size, 1) }) }))
+    .map((size) => {
+      const paper = papers[size];
+      return { size, paper, ...defined({ mono: findRange(paper, 0), color: findRange(paper, 1) }) };
+    })
     .filter(({ mono, color }) => mono ?? color);
 }

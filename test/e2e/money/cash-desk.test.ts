@@ -159,7 +159,7 @@ test("a cashier tops up each customer by card, amount and Enter, and the till's 
   await picture("cash-desk-closings");
 });
 
-test("an auditor sees a till's cash count, its discrepancy and its current contents", {
+test("an auditor sees a till's cash count, its discrepancy and its contents, and downloads last year's archive", {
   skip,
   timeout,
 }, async (t) => {
@@ -188,7 +188,12 @@ test("an auditor sees a till's cash count, its discrepancy and its current conte
   await waitForAmount(page.getByRole("cell", { name: /[-−]1,30/ }));
   await waitForAmount(page.getByText(/^Annexe .* 18,70/));
   assert.equal(await page.getByRole("button", { name: words("till.add") }).count(), 0);
+  await page.getByRole("button", { name: words("till.archive") }).click();
+  const [thisYear, lastYear] = [page.getByRole("menuitem").nth(0), page.getByRole("menuitem").nth(1)];
+  const year = Number(await thisYear.textContent()) - 1;
   await picture("closings-of-auditor");
+  const [archive] = await Promise.all([page.waitForEvent("download"), lastYear.click()]);
+  assert.equal(archive.suggestedFilename(), `quoin-${year}.tar.gz`);
   await page.setViewportSize({ width: 390, height: 760 });
   await picture("closings-of-auditor-phone");
 });

@@ -1,5 +1,4 @@
 // VAT page: the totals of a year's receipts, month by month.
-import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "#features/credit/routes/receipts.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
@@ -8,15 +7,13 @@ import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { formatPercent } from "#words/format.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
-
-/** Number of years offered, which is how long ledgers are kept. */
-const yearCount = 10;
+import { useLedgerYears } from "../parts/ledger-years.ts";
 
 export function VatPage() {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
-  const [currentYear] = useState(() => new Date().getFullYear());
-  const year = Number(search.get("year") ?? currentYear);
+  const years = useLedgerYears();
+  const year = Number(search.get("year") ?? years[0]);
   const { data, error } = useApi("GET /api/v1/ledger/vat", { query: { year } });
   return (
     <>
@@ -33,7 +30,7 @@ export function VatPage() {
             w={110}
             aria-label={say("admin.vat.year")}
             value={String(year)}
-            data={Array.from({ length: yearCount }, (_, i) => String(currentYear - i))}
+            data={years}
             change={(chosen) => setSearch({ year: chosen })}
           />
         }

@@ -1,10 +1,10 @@
 // Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
 // offers a year's archive for download, which can be verified without Quoin.
 
-import { Box, Text } from "@mantine/core";
+import { Box, Button, Menu, Text } from "@mantine/core";
+import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "#features/tills/routes.ts";
-import { DownloadLink } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -13,6 +13,7 @@ import { nameActor } from "#words/actors.ts";
 import { formatSpan } from "#words/format.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
+import { useLedgerYears } from "../parts/ledger-years.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
 
@@ -27,14 +28,11 @@ export function ClosingsPage() {
     query: { closings: "true", limit: 1_000 },
     enabled: till !== undefined,
   });
-  const year = new Date().getFullYear();
   return (
     <>
       <PageHead hint={say("till.closings.hint")}>
         <Allowed to="ledger.verify">
-          <DownloadLink href={`/api/v1/ledger/archive?year=${year}`}>
-            {say("till.archive", { year: String(year) })}
-          </DownloadLink>
+          <ArchiveMenu />
         </Allowed>
       </PageHead>
       <DataTable
@@ -54,6 +52,31 @@ export function ClosingsPage() {
         )}
       </Allowed>
     </>
+  );
+}
+
+function ArchiveMenu() {
+  const { say } = useWords();
+  const years = useLedgerYears();
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <Button
+          variant="default"
+          leftSection={<IconDownload aria-hidden />}
+          rightSection={<IconChevronDown size={16} aria-hidden />}
+        >
+          {say("till.archive")}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {years.map((year) => (
+          <Menu.Item key={year} component="a" href={`/api/v1/ledger/archive?year=${year}`}>
+            {year}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
   );
 }
 

@@ -1,10 +1,11 @@
 // The page behind the link that a visitor gets by mail. It opens their visit in this browser.
-import { Button, Title } from "@mantine/core";
+import { Button, Text, Title } from "@mantine/core";
 import { useEffect } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
+import { placeCharges } from "#words/place-usage.ts";
 import { VisitFrame } from "./visit-frame.tsx";
 import { EndedVisit } from "./visit-memory.tsx";
 
@@ -25,9 +26,12 @@ export function VisitLinkPage({ link }: { readonly link: string }) {
       }
     >
       {error instanceof Problem && error.status === 404 ? (
-        <Title order={1} size="h2">
-          {say("visit.link.ended")}
-        </Title>
+        <>
+          <Title order={1} size="h2">
+            {say("visit.link.ended")}
+          </Title>
+          {placeCharges() && <Text>{say("visit.link.money")}</Text>}
+        </>
       ) : (
         <ProblemNotice error={error} />
       )}

@@ -10,6 +10,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { paperNames } from "#words/money/size-prices.ts";
 import { buildAcceptAttribute } from "../upload/upload-button.tsx";
 import { queueUploads } from "../upload/upload-queue.ts";
 import classes from "./visit.module.css";
@@ -101,9 +102,9 @@ function PriceTable({ prices }: { readonly prices: readonly VisitorPriceView[] }
         </Table.Tr>
       </Table.Thead>
       <Table.Tbody>
-        {prices.map(({ size, mono, color }) => (
-          <Table.Tr key={size}>
-            <Table.Td>{size.toUpperCase()}</Table.Td>
+        {prices.map(({ paper, mono, color }) => (
+          <Table.Tr key={paper}>
+            <Table.Td>{paperNames[paper]}</Table.Td>
             <Table.Td ta="right">{format(mono)}</Table.Td>
             <Table.Td ta="right">{format(color)}</Table.Td>
           </Table.Tr>

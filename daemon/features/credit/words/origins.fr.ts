@@ -5,7 +5,8 @@ import type { origins as english } from "./origins.en.ts";
 export const origins: Translation<typeof english> = {
   "origin.question": "De quel crédit s'agit-il ?",
   "origin.taken": "Encaisser",
-  "origin.taken.hint": "La personne a payé. Cet argent lui appartient et compte dans les recettes.",
+  "origin.taken.hint":
+    "La personne a payé. Cet argent lui appartient et compte dans les recettes, hors caisse.",
   "origin.offered": "Offrir",
   "origin.offered.hint": "Un cadeau de l'établissement. Il a une date de fin et n'est jamais remboursé.",
   "origin.carried-over": "Reprendre",

@@ -13,7 +13,8 @@ const priceRange = z
   .describe("The lowest and highest price among the printers.");
 
 const visitorPrice = z.object({
-  size: z.enum(["a4", "a3"]),
+  size: z.enum(["a4", "a3"]).describe("The usual paper, or the large one."),
+  paper: z.enum(["a4", "a3", "letter", "ledger"]).describe("That paper in this establishment."),
   mono: priceRange.exactOptional(),
   color: priceRange.exactOptional(),
 } satisfies ShapeOf<VisitorPrice>);

@@ -4,6 +4,7 @@ export const visits = {
   "thing.visit": "visit",
   "visit.by-mail": "Or mail your documents to {address}. Your code comes in the reply.",
   "visit.link.ended": "This link no longer works.",
+  "visit.link.money": "Money left? Ask at the front desk, with your code.",
   "visit.link.again": "Send a document",
 
   "refused.visits-full": "Too many people are printing right now. Try again in a few minutes.",

@@ -7,6 +7,7 @@ export const visits: Translation<typeof english> = {
   "thing.visit": "visite",
   "visit.by-mail": "Ou envoyez vos documents à {address}. Vous recevrez votre code en réponse.",
   "visit.link.ended": "Ce lien n'est plus valable.",
+  "visit.link.money": "Il vous restait de l'argent ? Demandez-le à l'accueil, avec votre code.",
   "visit.link.again": "Envoyer un document",
 
   "refused.visits-full": "Trop de personnes impriment en ce moment. Réessayez dans quelques minutes.",

@@ -82,7 +82,7 @@ export const cashDesk = {
   "till.remove": "Remove the till",
   "till.closings.hint": "Days, months and years close by themselves. Totals never restart.",
   "till.closings.all": "All closings",
-  "till.archive": "Archive {year}",
+  "till.archive": "Archive of a year",
   "till.closings.none": "Nothing closed yet",
   "till.closings.none.hint": "The first day closes at midnight after its first payment.",
   "till.closing": "Closing",

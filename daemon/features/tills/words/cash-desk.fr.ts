@@ -88,7 +88,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.closings.hint":
     "Les jours, mois et années se clôturent tout seuls. Les totaux ne repartent jamais de zéro.",
   "till.closings.all": "Toutes les clôtures",
-  "till.archive": "Archive {year}",
+  "till.archive": "Archive d'une année",
   "till.closings.none": "Aucune clôture",
   "till.closings.none.hint": "Le premier jour est clôturé à minuit, après le premier paiement.",
   "till.closing": "Clôture",

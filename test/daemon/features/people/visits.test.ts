@@ -18,7 +18,7 @@ import {
   startTestApi,
 } from "#test/daemon/http/api-fixture.ts";
 import { must } from "#test/daemon/http/safeguards-fixture.ts";
-import { operator as by, hall } from "#test/daemon/state/school.ts";
+import { operator as by, byBox, colorCapabilities, hall } from "#test/daemon/state/school.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 
@@ -290,9 +290,24 @@ test("the prices shown before any document are those of the visitors' group, and
   await must(it.socket, "PUT /prices/default", { mono: 500, color: 2_000, groups: { visitor: 2_000 } });
   assert.deepEqual((await readPrices())[0], {
     size: "a4",
+    paper: "a4",
     mono: { least: 1_000, most: 1_000 },
     color: { least: 4_000, most: 4_000 },
   });
+});
+
+test("where the paper is Letter, the prices shown before any document are those of Letter and Tabloid", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = forADay;
+  await must(it.socket, "PUT /establishment", { name: "Cedar Falls", region: "US", paper: "letter" });
+  const media = ["na_letter_8.5x11in", "na_ledger_11x17in"];
+  const capabilities = { ...colorCapabilities, media };
+  it.box.world.must({ name: "report-printer", by: byBox, printer: hall, capabilities });
+  const { prices } = await must({ url: it.api.addresses.http }, "GET /visits");
+  assert.partialDeepStrictEqual(prices, [
+    { size: "a4", paper: "letter", mono: { least: 500, most: 500 } },
+    { size: "a3", paper: "ledger" },
+  ]);
 });
 
 test("one long visit cannot fill the room that all visitors share", async () => {
