@@ -14,7 +14,7 @@ import type { routes, TillVoucherView } from "./routes.ts";
 import { terminalTitleOf } from "./views.ts";
 
 export interface TillsContext extends Core {
-  readonly visits: Pick<Visits, "beginAtCopier">;
+  readonly visits: Pick<Visits, "beginAtCopier" | "hadCode">;
   readonly walkUps: {
     /** Lists this box's terminals that offer photocopies now. */
     listOffering(): readonly TerminalName[];

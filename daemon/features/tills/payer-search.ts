@@ -1,4 +1,4 @@
-// Finds the customer at the cash desk by card, by the code of a visitor without an account, or by name.
+// Finds the customer at the cash desk by card, by name, or by the code or receipt of a visitor without an account.
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
@@ -7,6 +7,8 @@ import type { User } from "#domain/people/user.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
 import { computeVisitBill } from "#features/people/index.ts";
 import type { HandlerAnswer } from "#http/route.ts";
+import { filterInTurns } from "#runtime/event-loop.ts";
+import type { TillsContext } from "./change-vouchers.ts";
 import type { routes } from "./routes.ts";
 
 /** Limit on the open accounts that a search returns, and on the closed ones. */
@@ -24,20 +26,49 @@ function findVisitorByCode({ accounting, secrets }: Core, code: string): User | 
   return user?.visit === undefined ? undefined : user;
 }
 
-/** Lists the matching people with their credit, then those who left with a balance. A card or a code matches only its owner. */
-export function findPayers(
-  core: Core,
-  search: string,
-): HandlerAnswer<(typeof routes)["GET /api/v1/tills/{till}/people"]> {
-  const { accounting, secrets } = core;
+/** Finds the visitor whose receipt bears this reference, which is the number of a ledger row. */
+function findVisitorByReceipt({ accounting, books }: Core, reference: number): User[] {
+  if (reference > books.rowCount) return [];
+  const [entry] = books.entries({ before: reference + 1 });
+  const user = entry?.seq === reference ? accounting.query({ name: "user", id: entry.row.user }) : undefined;
+  return user?.visit === undefined ? [] : [user];
+}
+
+/** Lists the visitors for whom a number is the reference of a receipt, or the code of a visit that has ended. */
+async function listVisitorsByNumber(context: TillsContext, search: string): Promise<User[]> {
+  const { accounting, visits } = context;
+  const digits = search.replace(/\s/g, "");
+  if (!/^\d+$/.test(digits)) return [];
+  const ended = await filterInTurns(accounting.query({ name: "visitor-ids" }), (id) =>
+    visits.hadCode({ id, closed: true }, digits),
+  );
+  return [
+    ...findVisitorByReceipt(context, Number(digits)),
+    ...ended.flatMap((id) => accounting.query({ name: "user", id }) ?? []).filter(({ closed }) => closed),
+  ];
+}
+
+/** Lists the visitors, the open accounts, then those who left with a balance. A card or a valid code matches only its owner. */
+async function listMatches(context: TillsContext, search: string): Promise<User[]> {
+  const { accounting, secrets } = context;
   const owner =
     accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ??
-    findVisitorByCode(core, search);
+    findVisitorByCode(context, search);
+  if (owner) return [owner];
+  const visitors = await listVisitorsByNumber(context, search);
   const words = splitSearchWords(search);
   const query = { name: "people", sort: "name", down: false, words, limit: maxSearchResults } as const;
-  const found = owner
-    ? [owner]
-    : [false, true].flatMap((closed) => accounting.query({ ...query, closed }).users);
+  const named = [false, true].flatMap((closed) => accounting.query({ ...query, closed }).users);
+  return [...new Map([...visitors, ...named].map((user) => [user.id, user])).values()];
+}
+
+/** Lists the matching people with their credit. */
+export async function findPayers(
+  context: TillsContext,
+  search: string,
+): Promise<HandlerAnswer<(typeof routes)["GET /api/v1/tills/{till}/people"]>> {
+  const { accounting } = context;
+  const found = await listMatches(context, search);
   return {
     people: found.map((user) => {
       const { id, login, name, department, limited } = user;
@@ -51,7 +82,7 @@ export function findPayers(
         own,
         ...defined({ department, usable, closedId: user.closed ? id : undefined }),
         ...(limited && debt > 0 ? { debt } : {}),
-        ...(user.visit === undefined ? {} : { visit: computeVisitBill(core, user) }),
+        ...(user.visit === undefined ? {} : { visit: computeVisitBill(context, user) }),
       };
     }),
   };

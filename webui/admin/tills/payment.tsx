@@ -189,7 +189,7 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             <Text fw={650} size="lg" truncate>
               {person.name}
             </Text>
-            {!person.visit && (
+            {!(person.visit && isOpen) && (
               <Hint>
                 <Identity person={person} />
               </Hint>
@@ -220,11 +220,9 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
               </Button>
             ))}
         </Group>
-        {isOpen && (
-          <Allowed to="money.refund">
-            <Refunds login={person.login} />
-          </Allowed>
-        )}
+        <Allowed to="money.refund">
+          <Refunds login={person.closedId ?? person.login} />
+        </Allowed>
       </Stack>
     </div>
   );

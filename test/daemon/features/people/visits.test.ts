@@ -8,12 +8,14 @@ import { maxVisitHours, maxVisits, visitDigits } from "#domain/people/visit.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
 import { createSignIn } from "#features/sign-in/credential-check.ts";
+import type { TillPersonView } from "#features/tills/routes.ts";
 import { maxDigits } from "#terminals/states-and-timeouts.ts";
 import {
   cookieOf,
   type Endpoint,
   requestApi,
   type ServedBox,
+  signInBrowser,
   startFurnishedApi,
   startTestApi,
 } from "#test/daemon/http/api-fixture.ts";
@@ -177,6 +179,37 @@ test("a cashier can take a visitor's payment by six-digit code, which reveals no
     });
   assert.equal((await paying("opening", { float: 0 })).status, 200);
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
+});
+
+test("a cashier finds an ended visit by its code, receipt or login, and its refund leaves the drawer right", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
+  const { code } = await must(await visitAt(it), "GET /me/visit");
+  const { id, login } = userOf(it, code);
+  await must(it.socket, "PUT /tills/desk", { paysOut: true });
+  const carl = await signInBrowser(it, "carl", ["cashier"]);
+  const post = async (path: string, body: object) => {
+    const headers = { "idempotency-key": `desk-${path}-${it.box.world.rows.length}` };
+    const answer = await requestApi(carl, "POST", `/api/v1/tills/desk/${path}`, { body, headers });
+    assert.equal(answer.status, 200, answer.text);
+  };
+  const findLastRow = () => it.box.world.rows.findLastIndex(({ kind }) => kind === "top-up") + 1;
+  const findClosed = async (search: string | number): Promise<(string | undefined)[]> =>
+    (await must(carl, `GET /tills/desk/people?search=${search}`)).people.map(
+      ({ closedId }: TillPersonView) => closedId,
+    );
+  await post("opening", { float: 0 });
+  await post("payments", { login, amount: 8_000 });
+  const reference = findLastRow();
+  await post("payments", { login: "ann", amount: 10_000 });
+  await must(it.socket, `DELETE /users/${login}`);
+  for (const search of [code, reference, login]) assert.deepEqual(await findClosed(search), [id]);
+  await post("payouts", { login: id, amount: 8_000, reason: "Smudged" });
+  assert.equal((await must(carl, "GET /tills")).tills[0].held.cash, 10_000);
+  // With nothing left, only the code and the receipt lead to the visit.
+  for (const search of [code, reference]) assert.deepEqual(await findClosed(search), [id]);
+  for (const search of [login, findLastRow(), 0, "9".repeat(30)])
+    assert.deepEqual(await findClosed(search), []);
 });
 
 test("an anonymous visitor gets their group's free pages, or prints at the site's expense, only if a setting allows it", async () => {
