@@ -269,6 +269,9 @@ export const federationsFrom = 3;
 /** Users can get slips and links. */
 export const slipsFrom = 3;
 
+/** A new slip's code for printers outlasts its first password. Older boxes would refuse it after 30 days. */
+export const lastingSlipCodesFrom = 5;
+
 /** Scans can be made searchable, and go to clouds and to other addresses. */
 export const searchableScansFrom = 3;
 

@@ -1,6 +1,6 @@
 // A slip lets a person in for the first time: a first password and a link, on paper or by mail. Both lead only to
-// the page on which the person chooses a password, and both end. A code for printers on the slip does not end:
-// like a card, it may be all that its owner ever uses.
+// the page on which the person chooses a password, and both end. A code for printers on the slip outlasts them
+// (`Slip.keepsCode`): like a card, it may be all that its owner ever uses.
 import { dayMs, hourMs } from "../time-units.ts";
 import { isUserActive, type User } from "./user.ts";
 
@@ -25,6 +25,13 @@ export const hasValidSlip = ({ slip }: Pick<User, "slip">, now: number): boolean
 /** Whether a user's code for printers came on their slip, and would be replaced with it. */
 const hasSlipCode = ({ slip, code }: Pick<User, "slip" | "code">): boolean =>
   code !== undefined && code === slip?.code;
+
+/** Whether a user's code came on a slip that has expired and does not keep it. */
+export const hasEndedCode = (user: Pick<User, "slip" | "code">, now: number): boolean =>
+  hasSlipCode(user) && !user.slip?.keepsCode && !hasValidSlip(user, now);
+
+export const hasWorkingCode = (user: Pick<User, "slip" | "code">, now: number): boolean =>
+  user.code !== undefined && !hasEndedCode(user, now);
 
 /** Whether a new slip includes a code for printers. A code that the user has from elsewhere stays. */
 export const takesSlipCode = (user: Pick<User, "slip" | "code">): boolean =>
@@ -61,6 +68,7 @@ export function findSlipObstacle(
   if (user.kind === "guest" || user.visit !== undefined) return "is-guest";
   if (!isUserActive(user, now)) return "is-inactive";
   if (byMail && !user.email) return "no-email";
-  if ((hasValidSlip(user, now) || hasSlipCode(user)) && replaces === "nothing") return "has-slip";
+  const isInUse = hasValidSlip(user, now) || (hasSlipCode(user) && hasWorkingCode(user, now));
+  if (isInUse && replaces === "nothing") return "has-slip";
   return user.password !== undefined && !user.slip && replaces !== "password" ? "has-password" : undefined;
 }

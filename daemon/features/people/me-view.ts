@@ -3,6 +3,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { sidePrices } from "#domain/jobs/charges/price.ts";
 import { ownFields, pickFields } from "#domain/people/person-fields.ts";
+import { hasWorkingCode } from "#domain/people/slip.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
@@ -28,7 +29,7 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
     ...defined({ language }),
     ...(untrusted.length === 0 ? {} : { untrusted }),
     cards: user.cards.length,
-    code: user.code !== undefined,
+    code: hasWorkingCode(user, context.clock.now()),
     pin: user.pin !== undefined,
     vouchers: context.accounting.query({ name: "has-voucher-batches" }),
     documentBytes: context.config.spool.maxDocumentBytes,

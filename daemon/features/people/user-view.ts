@@ -7,6 +7,7 @@ import { finishAtOnce, type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { subtractGroups } from "#domain/people/group-nesting.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import { personFieldNames, pickFields } from "#domain/people/person-fields.ts";
+import { hasWorkingCode } from "#domain/people/slip.ts";
 import type { PersonSource, RoleScope, User } from "#domain/people/user.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
 import type { UserView } from "./routes/users.ts";
@@ -18,15 +19,13 @@ const toScopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["s
 });
 
 /** Returns the optional fields that the user has, other than those in the table of profile fields. */
-function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView> {
+function optionalFieldsView({ accounting }: Core, user: User, stored: User): Partial<UserView> {
   const { logins, kind, endsAt, leavingSince, sources } = user;
   const sourceOf = ({ name, fields }: PersonSource) => {
     const source = accounting.query({ name: "source", source: name });
     return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
   };
   const inheritedGroups = subtractGroups(accounting.query({ name: "groups-of", member: user }), user.groups);
-  // The outcome of a command does not yet show that the user was unlinked from a sign-in service.
-  const stored = accounting.query({ name: "user", id: user.id }) ?? user;
   const untrusted = [...accounting.query({ name: "untrusted-credentials", user: user.id })];
   const signInServices = Object.keys(stored.subjects ?? {});
   return {
@@ -43,6 +42,8 @@ function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView>
 /** Builds the API's view of a user, with their credit. For secrets it shows only whether they are set. */
 export function buildUserView(context: PeopleContext, user: User): UserView {
   const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
+  // The outcome of a command does not yet show that it ended a slip, or unlinked the user from a sign-in service.
+  const stored = context.accounting.query({ name: "user", id: user.id }) ?? user;
   return {
     id: user.id,
     login: user.login,
@@ -55,11 +56,11 @@ export function buildUserView(context: PeopleContext, user: User): UserView {
     ...pickFields(user, personFieldNames),
     groups: [...(user.groups ?? [])],
     ...(user.scope === undefined ? {} : { scope: toScopeView(user.scope) }),
-    ...optionalFieldsView(context, user),
+    ...optionalFieldsView(context, user, stored),
     ...(isActivityUnasked(user) ? { activityUnasked: true } : {}),
     ...(user.optionalActivities ? { optionalActivities: [...user.optionalActivities] } : {}),
     cards: user.cards.length,
-    code: user.code !== undefined,
+    code: hasWorkingCode(stored, context.clock.now()),
     pin: user.pin !== undefined,
     password: user.password !== undefined,
     ...(context.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),

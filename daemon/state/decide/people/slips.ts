@@ -16,7 +16,7 @@ import {
 import type { PrintCode, User } from "#domain/people/user.ts";
 import { keepsPasswords } from "#domain/people/user-source.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { slipsFrom } from "#state/feature-levels.ts";
+import { hasLevel, lastingSlipCodesFrom, slipsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
@@ -92,6 +92,7 @@ function giveSlip(command: Command<"give-slip">, view: View): User | Refusal {
       endsAt: view.at + slipValidityMs,
       link,
       ...defined({ code: code?.index }),
+      ...(code && hasLevel(view, lastingSlipCodesFrom) ? { keepsCode: true } : {}),
       ...(mailTo === undefined ? {} : { mailed: true }),
     },
     ...defined({ code: code?.index }),
@@ -126,8 +127,8 @@ function withoutSlipCode(view: View, user: User): User {
 
 /**
  * Runs after every decision, so no command can leave a slip with somebody who must not have one. A slip ends with
- * a new password, a role, a directory, or a change of the address that it was mailed to. Its browser stays only if the
- * person has chosen the password. Its code may be in daily use, so only a role ends it: others may have seen it.
+ * a new password, a role, a directory, or a change of the address that it was mailed to. Its code and its browser
+ * stay only if the person has chosen the password: others may have seen the code, and nothing would mark it later.
  */
 export function endUnfitSlips(view: View, { by }: CommandHeader): void {
   for (const { before, after } of listChanges(view, "/q/user/")) {
@@ -136,8 +137,7 @@ export function endUnfitSlips(view: View, { by }: CommandHeader): void {
     const isMisdirected = after.slip.mailed && after.email !== before?.email;
     if (!isReplaced && !isMisdirected && !after.roles?.length && !hasDirectory(view, after)) continue;
     const isChosen = isReplaced && by.kind === "user";
-    const kept = after.roles?.length ? withoutSlipCode(view, after) : after;
-    const ended = isChosen ? kept : { ...kept, ...signedOut(after) };
+    const ended = isChosen ? after : { ...withoutSlipCode(view, after), ...signedOut(after) };
     const { slip: _ended, password, ...rest } = ended;
     view.put(keys.user(after.id), { ...rest, ...(isReplaced ? defined({ password }) : {}) });
   }

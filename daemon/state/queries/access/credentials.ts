@@ -2,6 +2,7 @@
 
 import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import type { UserId } from "#domain/ids.ts";
+import { hasEndedCode } from "#domain/people/slip.ts";
 import { isCardValid, type PrintCode, type User, type UserCard } from "#domain/people/user.ts";
 import { keys, type QueueToken } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -28,7 +29,10 @@ export const credentialQueries: QueryTable<CredentialQueries> = {
   "user-by-card": { answer: userByCard, scope: { filter: userInScope } },
   "user-by-code": {
     answer: (state, query) =>
-      findFirst(query.indexes, (index) => findActiveUser(state, state.get(keys.code(index))?.user)),
+      findFirst(query.indexes, (index) => {
+        const user = findActiveUser(state, state.get(keys.code(index))?.user);
+        return user && hasEndedCode(user, state.at) ? undefined : user;
+      }),
     scope: { filter: userInScope },
   },
   "user-by-token": {

@@ -18,8 +18,9 @@ test("a slip is refused with its reason, and replaces a slip or a password only 
     [{ slip: { endsAt: 11 } }, {}, "has-slip"],
     [{ slip: { endsAt: 11 } }, { replaces: "slip" }, undefined],
     [{ slip: { endsAt: 10 }, password: "$slip$" }, {}, undefined],
-    [{ slip: { endsAt: 10, code: "printed" }, code: "printed" }, {}, "has-slip"],
-    [{ slip: { endsAt: 10, code: "printed" }, code: "own" }, {}, undefined],
+    [{ slip: { endsAt: 10, code: "printed", keepsCode: true }, code: "printed" }, {}, "has-slip"],
+    [{ slip: { endsAt: 10, code: "printed", keepsCode: true }, code: "own" }, {}, undefined],
+    [{ slip: { endsAt: 10, code: "printed" }, code: "printed" }, {}, undefined],
     [{ password: "hash" }, { replaces: "slip" }, "has-password"],
     [{ password: "hash" }, { replaces: "password" }, undefined],
   ] as const)

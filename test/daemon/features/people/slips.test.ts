@@ -124,22 +124,57 @@ test("a slip's password and link expire after 30 days, but its code works until 
     ["slip-ended", "slip-ended"],
   );
   assert.equal(refusalOf(await site.doors.byCode(code, "hall")), undefined);
+  assert.equal((await must(site.it.web, "GET /users/ann")).code, true);
   assert.deepEqual(listReasons(await preview()), ["ann has-slip"]);
   await must(site.it.web, "POST /slips", { logins: ["ann"], again: true });
   assert.equal(refusalOf(await site.doors.byCode(code, "hall")), "sign-in-failed");
 });
 
-for (const [event, request, body, codeRefusal] of [
-  ["getting a role", "PATCH /users/ann", { roles: ["cashier"] }, "sign-in-failed"],
-  ["a password from an administrator", "PUT /users/ann/password", { password: chosen }, undefined],
+test("the code of a slip from before feature level 5 ends with it, also after the upgrade", async () => {
+  await using site = await startSchool();
+  const { world } = site.it.box;
+  const setLevel = (level: number) =>
+    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level }]]));
+  const readCode = async () => [
+    refusalOf(await site.doors.byCode(code, "hall")),
+    (await must(site.it.web, "GET /users/ann")).code,
+  ];
+  setLevel(4);
+  site.giveSlip();
+  setLevel(5);
+  assert.deepEqual(await readCode(), [undefined, true]);
+  site.skip(30 * dayMs);
+  assert.deepEqual(await readCode(), ["sign-in-failed", false]);
+  assert.equal((await must(site.it.web, "POST /slips/preview", { logins: ["ann"] })).given, 1);
+});
+
+test("a slip ends with its code when a directory takes its owner over", async () => {
+  await using site = await startSchool();
+  const { world } = site.it.box;
+  site.giveSlip();
+  const ann = site.findAnn();
+  world.apply(
+    new Map<string, object>([
+      [keys.source("ldap" as SourceName), { name: "ldap", kind: "directory" }],
+      [keys.user(ann.id), { ...ann, sources: [{ name: "ldap", id: "1", fields: [], digest: "" }] }],
+    ]),
+  );
+  assert.equal((await must(site.boss, "PATCH /users/ann", { name: "Ann Lee" })).code, false);
+  assert.equal(refusalOf(await site.doors.byCode(code, "hall")), "sign-in-failed");
+});
+
+for (const [event, request, body] of [
+  ["getting a role", "PATCH /users/ann", { roles: ["cashier"] }],
+  ["a password from an administrator", "PUT /users/ann/password", { password: chosen }],
 ] as const)
-  test(`${event} invalidates a password slip and its session, and ${codeRefusal ? "ends" : "keeps"} its code`, async () => {
+  test(`${event} invalidates a password slip, its code and its session`, async () => {
     await using site = await startSchool();
     const { password, link } = site.giveSlip();
     const browser = site.browserOf(await site.enter(password));
     await must(site.boss, request, body);
-    assert.equal(site.findAnn().slip, undefined);
-    assert.equal(refusalOf(await site.doors.byCode(code, "hall")), codeRefusal);
+    assert.deepEqual([site.findAnn().slip, site.findAnn().code], [undefined, undefined]);
+    assert.equal((await must(site.boss, "GET /users/ann")).code, false);
+    assert.equal(refusalOf(await site.doors.byCode(code, "hall")), "sign-in-failed");
     assert.equal((await ask(browser, "GET /session")).status, 401);
     assert.deepEqual([(await site.enter(password)).status, (await site.follow(link)).status], [401, 401]);
   });
