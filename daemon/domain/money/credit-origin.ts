@@ -14,7 +14,6 @@ export type CreditOrigin = (typeof creditOrigins)[number];
 
 /** The origins of new credit. Only a list can carry a balance over. */
 export const newCreditOrigins = ["taken", "offered"] as const satisfies readonly CreditOrigin[];
-export type NewCreditOrigin = (typeof newCreditOrigins)[number];
 
 /** The origins whose ledger rows have the kind `adjustment`, although they correct nothing. */
 export const unpaidOrigins = ["offered", "carried-over"] as const satisfies readonly CreditOrigin[];
