@@ -28,12 +28,14 @@ export function updateStall(
   { since, until: now }: Pick<ReadingInterval, "since" | "until">,
   { isStopped, hasCopied }: { readonly isStopped: boolean; readonly hasCopied: boolean },
 ): Stall | undefined {
-  const current = stall && stall.until > since ? stall : undefined;
+  const until = now + resumeMs;
+  const lasting = stall && stall.until > since ? stall : undefined;
+  // A stall ends later than this only if the clock was set back.
+  const current = lasting && lasting.until > until ? { ...lasting, until } : lasting;
   // Copies outside any session are the run of somebody who did not sign in.
   const first: Pick<Stall, "user"> | undefined = current ?? unsettled[0] ?? (hasCopied ? {} : undefined);
   if (!isStopped || !first) return current;
   const user = unsettled.every((each) => each.user === first.user) ? first.user : undefined;
-  const until = now + resumeMs;
   if (current && current.user === user && until - current.until < renewalMs) return current;
   return user === undefined ? { until } : { user, until };
 }

@@ -24,6 +24,9 @@ export class StopDetector {
 
   /** Records a reading. An error such as one empty tray can last for weeks, so it is a stop only until the next copy. */
   note(at: number, counts: Counts, status: PrinterState | undefined): void {
+    // The clock may have been set back.
+    this.stoppedAt = Math.min(this.stoppedAt, at);
+    this.copiedAt = Math.min(this.copiedAt, at);
     const copies = sumCopies(counts);
     if (copies !== (this.#copies ?? copies)) {
       this.copiedAt = at;
@@ -33,7 +36,9 @@ export class StopDetector {
     this.#readAt = at;
     if (!status) return;
     const troubles = status.reasons.filter((reason) => !mereWarnings.has(reason));
-    this.#troublesSince = new Map(troubles.map((each) => [each, this.#troublesSince.get(each) ?? at]));
+    this.#troublesSince = new Map(
+      troubles.map((each) => [each, Math.min(this.#troublesSince.get(each) ?? at, at)]),
+    );
     const hasNewTrouble = this.#troublesSince.values().some((since) => since > this.#workedAfter);
     if (status.state === "stopped" || troubles.includes("media-jam") || hasNewTrouble) this.stoppedAt = at;
   }
