@@ -403,7 +403,8 @@ class TerminalShell implements TerminalHandle {
     const slot = this.#slot;
     const user = this.#visit?.person.id;
     try {
-      if (user) await this.#waitForRefund(user);
+      // Only a visitor keeps the terminal meanwhile. A member's late coins would drop to the next person.
+      if (user && this.#visit?.person.guest) await this.#waitForRefund(user);
       const paid = money(Math.max(0, amount - (await this.#endPayment())));
       if (user && this.#walkUp) await this.#walkUp.bookCopies(user);
       const spare = user ? this.#findSpareCredit(user) : zero;
@@ -439,7 +440,12 @@ class TerminalShell implements TerminalHandle {
 
   async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
     this.#closeDevices();
-    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment: () => this.#endPayment() });
+    const ending = await this.#walkUp?.settle({
+      user,
+      paid,
+      endCardPayment: () => this.#waitForRefund(user).then(() => this.#endPayment()),
+      findSpareCredit: () => this.#findSpareCredit(user),
+    });
     this.#dispatch({ name: "settled", id, ending: ending ?? {} });
   }
 

@@ -1,11 +1,15 @@
 // State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
 // this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
 // for use at the cash desk or for a later print. Pure.
+import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { money, zero } from "#domain/money/money.ts";
 import type { UserSession } from "../job-selection.ts";
+import { isCopierOpen } from "../open-copier.ts";
 import {
+  messageMs,
   type PrintRun,
+  type Problem,
   readingMs,
   type SignedInState,
   type State,
@@ -13,17 +17,20 @@ import {
 } from "../states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
-/** Signs the user out, by a key or a timeout. A visitor who has paid here gets change first. */
-export function signOutWithChange(turn: Transition, state: SignedInState): State {
+/** Signs the user out, by a key, a timeout or a problem. A visitor who has paid here gets change first. */
+export function signOutWithChange(turn: Transition, state: SignedInState, problem?: Problem): State {
   const { coins, ...visit } = state.visit;
-  if (!visit.person.guest || !coins) return turn.leave(state);
+  if (!visit.person.guest || !coins) {
+    const idle = turn.leave(state);
+    return problem ? { name: "message", problem, until: turn.now + messageMs } : idle;
+  }
   turn.leavePrinting(state);
-  // Beside a copier, the change is known only once the last page is counted. A running print has no receipt yet.
-  if (visit.copier && listRunsOf(turn, visit.person.id).length === 0)
-    return toReceiptState(turn, state.visit);
+  // A receipt shows neither a problem nor a running print, but it alone waits for an open copier's last page.
+  const fitsReceipt = !problem && listRunsOf(turn, visit.person.id).length === 0;
+  if (isCopierOpen(visit) || (visit.copier && fitsReceipt)) return toReceiptState(turn, state.visit);
   // The box knows how much of it is left. The screen's credit may lack the last coin.
-  const { amount } = coins;
-  return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
+  const waiting = turn.request({ name: "give-back", amount: coins.amount });
+  return { name: "change", visit, waiting, since: turn.now, ...defined({ problem }) };
 }
 
 /** Lists the prints that continue for a person who has left them. */

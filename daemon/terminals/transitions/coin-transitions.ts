@@ -62,7 +62,7 @@ function applyToSession(turn: Transition, current: SignedInState, input: CoinInp
     const { name: _name, ...copied } = input;
     if (!isCopierOpen(visit)) return current;
     const counted: UserSession = { ...visit, copied, ...(copied.pages > 0 ? { copier: "asked" } : {}) };
-    if (!copied.beyondCredit) return { ...current, visit: counted };
+    if (!copied.beyondCredit || current.name === "change") return { ...current, visit: counted };
     // The next coin would pay this debt, and it may be the next person's.
     turn.leavePrinting(current);
     return toReceiptState(turn, counted);

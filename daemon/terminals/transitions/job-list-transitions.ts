@@ -22,7 +22,6 @@ import { payerKey } from "../payer-choice.ts";
 import {
   isSignedIn,
   maxBackgroundRuns,
-  messageMs,
   type PrintRun,
   type Problem,
   readingMs,
@@ -33,6 +32,7 @@ import {
   type TerminalSession,
 } from "../states-and-timeouts.ts";
 import { startCardPayment } from "./bank-card-transitions.ts";
+import { signOutWithChange } from "./coin-change-transitions.ts";
 import { askActivityOrList, openCopier } from "./copier-transitions.ts";
 import { findPersonAskedForCard, toWelcomeState } from "./message-transitions.ts";
 import { toCopyPayerState, toPayerState } from "./payer-transitions.ts";
@@ -79,11 +79,11 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
     },
     failed: (turn, state, { id, problem }) =>
       id === state.visit.listing || id === state.visit.pricing
-        ? signOutWithProblem(turn, state, problem)
+        ? signOutWithChange(turn, state, problem)
         : state,
     tick: (turn, state) =>
       turn.now >= state.since + requestTimeoutMs
-        ? signOutWithProblem(turn, state, { fault: "timeout" })
+        ? signOutWithChange(turn, state, { fault: "timeout" })
         : state,
   },
   list: {
@@ -217,12 +217,6 @@ export function pendingConfirmationOf(state: State, now: number): TerminalSessio
 
 /** A comparable summary of the selection: jobs, printers, options and prices. */
 const summarizeSelection = (visit: UserSession): string => JSON.stringify(chosenRows(visit).flatMap(orderOf));
-
-/** Signs the user out with an error message, when their jobs cannot be shown. */
-function signOutWithProblem(turn: Transition, state: SignedInState, problem: Problem): State {
-  turn.leave(state);
-  return { name: "message", problem, until: turn.now + messageMs };
-}
 
 /**
  * Returns the state that asks for confirmation before jobs are deleted, or undefined if there are none to

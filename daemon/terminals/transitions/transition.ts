@@ -142,7 +142,8 @@ export class Transition {
 
   /** Ends or hands over what the user was printing or paying for, without signing them out yet. */
   leavePrinting(state: SignedInState): void {
-    if (state.name === "paying") this.emit({ name: "cancel-card" });
+    if (state.name === "paying" || (state.name === "copying" && state.card))
+      this.emit({ name: "cancel-card" });
     if (state.name === "stopped") this.keep(this.stop(state.run));
     if (state.name === "releasing") this.keep(state.run);
     // The user did not accept the new price or answer the question, so that job stays held and the others are

@@ -14,6 +14,8 @@ export interface LeavingVisitor {
    * the part of `paid` that goes back to the card.
    */
   readonly endCardPayment: () => Promise<Money>;
+  /** Returns how much of their credit is not needed for prints that have yet to begin. */
+  readonly findSpareCredit: () => number;
 }
 
 export interface WalkUpService {

@@ -224,6 +224,18 @@ test("a visitor who leaves at a jam gets their change once the print is refunded
   assert.deepEqual(acts, ["open u-hugo", "give 10000", "close"]);
 });
 
+test("a member's coins do not wait for a print that is being stopped", async () => {
+  const { service, payments, terminal, key, settle, acts } = await setUpTerminal({ credit: 3_000 });
+  await key("##");
+  service.printing[0]?.reportProgress({ state: "stopped", reasons: ["media-jam"] });
+  await key("*");
+  await terminal.card("H1");
+  payments.coin(money(5_000));
+  terminal.giveBack();
+  await settle(0);
+  assert.deepEqual([service.printing[0]?.stopped, acts.at(-1)], [true, "give 5000"]);
+});
+
 for (const printed of [0, 2])
   test(`after ${printed} of 2 documents, no card takes a visitor's place, and the timeout gives their change`, async () => {
     const { service, terminal, settle, acts } = await startPrintingForCoins();

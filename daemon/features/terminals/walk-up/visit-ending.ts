@@ -39,12 +39,13 @@ export async function settleVisit(parts: EndingParts, leaver: Leaver): Promise<V
   const paid = leaver.paid - (await leaver.endCardPayment());
   if (!isCharged || !isBooked()) return undefined;
   const changeFrom = isWalkUp ? 0 : await countRows(parts, user);
-  const due = isWalkUp ? returnableCredit(parts, user) : money(Math.max(0, paid));
+  const findSpare = () => money(Math.min(returnableCredit(parts, user), leaver.findSpareCredit()));
+  const due = isWalkUp ? findSpare() : money(Math.max(0, Math.min(paid, leaver.findSpareCredit())));
   if (!(await paymentDevices.giveChange(terminal, user, due)).isWhole) return undefined;
   const rows = { user, changeFrom, count: await countRows(parts, user) };
   const receipt = buildVisitReceipt(parts, rows);
   const link = `${parts.origin("any-box")}/guest?receipt#${createReceiptKey(parts, rows)}`;
-  const kept = returnableCredit(parts, user);
+  const kept = findSpare();
   const credit = kept > 0 ? { kept } : {};
   if (!receipt) return credit;
   const { at: _at, issuer: _issuer, vat: _vat, ...shown } = receipt;

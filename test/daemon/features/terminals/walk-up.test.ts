@@ -6,8 +6,10 @@ import { money } from "#domain/money/money.ts";
 import { tillOf } from "#domain/money/till.ts";
 import type { User } from "#domain/people/user.ts";
 import { maxVisits } from "#domain/people/visit.ts";
+import type { VisitEnding } from "#domain/printers/copy-offer.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { readCopierTicket } from "#features/terminals/walk-up/links.ts";
+import type { WalkUpPoint } from "#features/terminals/walk-up/walk-up-point.ts";
 import { voucherIndex } from "#features/vouchers/index.ts";
 import { setPlaceUsage } from "#words/place-usage.ts";
 import { goodTrial } from "../copiers/copier-fixture.ts";
@@ -329,6 +331,27 @@ test("a visitor who types their code again gets the coins that stayed on their v
   await signIn();
   await press("*");
   assert.deepEqual([running().terminal.screen().state, machine.given * 5, balance()], ["idle", 50, 10_000]);
+});
+
+test("the change at a copier leaves the price of prints that have yet to begin", async (t) => {
+  const { shows, until, insert, running, machine } = await startWalkUp(t);
+  await insert(100);
+  await shows(ready);
+  const { terminal, point } = running();
+  const user = terminal.signedIn() ?? assert.fail();
+  terminal.close();
+  const balance = () => running().core.accounting.query({ name: "user-credit", user })?.balance ?? 0;
+  let ending: VisitEnding | undefined;
+  void (point as WalkUpPoint)
+    .settle({
+      user,
+      paid: money(10_000),
+      endCardPayment: async () => money(0),
+      findSpareCredit: () => balance() - 3_000,
+    })
+    .then((result) => (ending = result));
+  await until("the change", () => ending !== undefined);
+  assert.deepEqual([machine.given * 5, balance(), ending?.kept], [70, 3_000, undefined]);
 });
 
 test("where the site pays for the sheets after the lock, a visitor is asked for no deposit", async (t) => {
