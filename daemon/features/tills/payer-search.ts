@@ -26,26 +26,26 @@ function findVisitorByCode({ accounting, secrets }: Core, code: string): User | 
   return user?.visit === undefined ? undefined : user;
 }
 
-/** Finds the visitor whose receipt bears this reference, which is the number of a ledger row. */
-function findVisitorByReceipt({ accounting, books }: Core, reference: number): User[] {
-  if (reference > books.rowCount) return [];
+/**
+ * Finds the visitor whose receipt bears this reference, typed as it is printed: "ref. 123", "réf. 123" or
+ * "rif. 123". It is the number of a ledger row, so a bare number would match a stranger by chance.
+ */
+function findVisitorByReceipt({ accounting, books }: Core, search: string): User[] {
+  const reference = Number(/^r[eéi]f[.\s]+(\d+)$/i.exec(search)?.[1] ?? 0);
+  if (reference === 0 || reference > books.rowCount) return [];
   const [entry] = books.entries({ before: reference + 1 });
   const user = entry?.seq === reference ? accounting.query({ name: "user", id: entry.row.user }) : undefined;
   return user?.visit === undefined ? [] : [user];
 }
 
-/** Lists the visitors for whom a number is the reference of a receipt, or the code of a visit that has ended. */
-async function listVisitorsByNumber(context: TillsContext, search: string): Promise<User[]> {
-  const { accounting, visits } = context;
+/** Lists the visitors who had this code for a visit that has ended. */
+async function listEndedVisitors({ accounting, visits }: TillsContext, search: string): Promise<User[]> {
   const digits = search.replace(/\s/g, "");
   if (!/^\d+$/.test(digits)) return [];
   const ended = await filterInTurns(accounting.query({ name: "visitor-ids" }), (id) =>
     visits.hadCode({ id, closed: true }, digits),
   );
-  return [
-    ...findVisitorByReceipt(context, Number(digits)),
-    ...ended.flatMap((id) => accounting.query({ name: "user", id }) ?? []).filter(({ closed }) => closed),
-  ];
+  return ended.flatMap((id) => accounting.query({ name: "user", id }) ?? []).filter(({ closed }) => closed);
 }
 
 /** Lists the visitors, the open accounts, then those who left with a balance. A card or a valid code matches only its owner. */
@@ -55,7 +55,7 @@ async function listMatches(context: TillsContext, search: string): Promise<User[
     accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(search) }) ??
     findVisitorByCode(context, search);
   if (owner) return [owner];
-  const visitors = await listVisitorsByNumber(context, search);
+  const visitors = [...findVisitorByReceipt(context, search), ...(await listEndedVisitors(context, search))];
   const words = splitSearchWords(search);
   const query = { name: "people", sort: "name", down: false, words, limit: maxSearchResults } as const;
   const named = [false, true].flatMap((closed) => accounting.query({ ...query, closed }).users);

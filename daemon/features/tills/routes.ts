@@ -268,8 +268,8 @@ export const routes = defineRoutes("books", {
   },
   "GET /api/v1/tills/{till}/people": {
     summary: {
-      en: "Find a till's customer by card, by a visitor's code or receipt, or by part of their name, or a voucher by its code",
-      fr: "Chercher un client de la caisse par carte, par code ou reçu de visiteur, ou par une partie du nom, ou un bon par son code",
+      en: "Find a till's customer by card, by a visitor's code or receipt (`ref. 123`), or by part of their name, or a voucher by its code",
+      fr: "Chercher un client de la caisse par carte, par code ou reçu de visiteur (`réf. 123`), ou par une partie du nom, ou un bon par son code",
     },
     who: "operator",
     permission: "money.add",

@@ -27,7 +27,7 @@ export const cashDesk = {
   "till.open.act": "Open the till",
   "till.help": "How the cash desk works",
   "till.pay": "Take payment",
-  "till.person": "Card, name, voucher, guest's code or ref.",
+  "till.person": "Card, name, voucher, guest's code or “ref. 123”",
   "till.person.hint": "Show a card, or type",
   "till.visit": {
     one: "{n} document, {pages}, {amount} to pay",

@@ -30,7 +30,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.open.act": "Ouvrir la caisse",
   "till.help": "Comment marche la caisse",
   "till.pay": "Encaisser",
-  "till.person": "Carte, nom, bon, code ou réf. d'invité",
+  "till.person": "Carte, nom, bon, code d'invité ou « réf. 123 »",
   "till.person.hint": "Passez la carte ou tapez",
   "till.visit": {
     one: "{n} document, {pages}, {amount} à payer",

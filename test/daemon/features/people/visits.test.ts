@@ -195,20 +195,23 @@ test("a cashier finds an ended visit by its code, receipt or login, and its refu
   };
   const findLastRow = () => it.box.world.rows.findLastIndex(({ kind }) => kind === "top-up") + 1;
   const findClosed = async (search: string | number): Promise<(string | undefined)[]> =>
-    (await must(carl, `GET /tills/desk/people?search=${search}`)).people.map(
+    (await must(carl, `GET /tills/desk/people?search=${encodeURIComponent(search)}`)).people.map(
       ({ closedId }: TillPersonView) => closedId,
     );
   await post("opening", { float: 0 });
   await post("payments", { login, amount: 8_000 });
-  const reference = findLastRow();
+  const row = findLastRow();
+  const reference = `ref. ${row}`;
   await post("payments", { login: "ann", amount: 10_000 });
   await must(it.socket, `DELETE /users/${login}`);
   for (const search of [code, reference, login]) assert.deepEqual(await findClosed(search), [id]);
   await post("payouts", { login: id, amount: 8_000, reason: "Smudged" });
   assert.equal((await must(carl, "GET /tills")).tills[0].held.cash, 10_000);
   // With nothing left, only the code and the receipt lead to the visit.
-  for (const search of [code, reference]) assert.deepEqual(await findClosed(search), [id]);
-  for (const search of [login, findLastRow(), 0, "9".repeat(30)])
+  for (const search of [code, reference, `Réf.${row}`, `rif ${row}`])
+    assert.deepEqual(await findClosed(search), [id]);
+  // A bare number may be a mistyped code or an unknown card.
+  for (const search of [login, row, `000${row}`, `ref. ${findLastRow()}`, "ref. 0", `ref. ${"9".repeat(30)}`])
     assert.deepEqual(await findClosed(search), []);
 });
 
