@@ -215,9 +215,11 @@ export interface QuotaLine {
   /** Set if the next period has another limit. */
   readonly nextLimit?: number;
   readonly used: number;
-  /** The part of the limit that is neither used nor reserved for a job. It is the same at every box. */
+  /** The part of the limit that is neither used nor set aside. */
   readonly left: number;
-  /** The parts of `left` that are set aside for boxes, which may use them while they are cut off. */
+  /** What people are shown: `left` and what is set aside for boxes. It is the same at every box. */
+  readonly rest: number;
+  /** The parts of the limit that are set aside for boxes, which may use them while they are cut off. */
   readonly aside: readonly { readonly box: BoxId; readonly amount: number }[];
   /** Set if the quota offers what it counts. */
   readonly beyond?: BeyondQuota;

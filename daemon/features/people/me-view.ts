@@ -62,7 +62,9 @@ function describePayer(
   if (lines.length === 0 || (payer && black?.wayOut?.pays !== "offered"))
     return { caveats, ...defined({ payer, isFree }) };
   const left: NonNullable<MeView["offered"]>["left"] = {};
-  for (const line of lines) left[line.unit] = Math.min(left[line.unit] ?? line.left, line.left);
+  // Offered pages that are set aside for a box are still the user's.
+  for (const { unit, limit, used } of lines)
+    left[unit] = Math.min(left[unit] ?? limit, Math.max(0, limit - used));
   const page = lines.every(({ unit }) => unit === "color") ? color : (black?.wayOut ?? black);
   const beyond = page?.beyond ?? (page?.pays === "credit" ? "credit" : "refuse");
   return { offered: { left, beyond }, caveats, ...defined({ payer, isFree }) };

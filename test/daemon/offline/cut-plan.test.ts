@@ -412,13 +412,13 @@ for (const [how, commands] of [
 ] as const)
   test(`offered pages that are lent to a box show as left everywhere, also during a cut ${how} a plan`, async (t) => {
     const { north, south, lineAt, release } = await lendPages(t, [...commands, quota(20, "credit")]);
-    assert.equal(lineAt(north)?.left, 20);
+    assert.partialDeepStrictEqual(lineAt(north), { left: 10, rest: 20 });
     await south.cut();
     for (const [sides, left] of [
       [8, 20],
       [1, 12],
     ] as const) {
-      assert.equal(lineAt(south)?.left, left);
+      assert.equal(lineAt(south)?.rest, left);
       const held = await release(sides);
       assert.ok(!isRefusal(held));
       assert.deepEqual(held.quote.offered?.left, { pages: left });

@@ -22,10 +22,10 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
   const { say, money, count } = words;
   const byUnit = Map.groupBy(useQuotaLines(owner) ?? [], ({ unit }) => unit);
   const tightest = [...byUnit.values()].flatMap((lines) =>
-    lines.toSorted((a, b) => Number(!b.isIdle) - Number(!a.isIdle) || a.left - b.left).slice(0, 1),
+    lines.toSorted((a, b) => Number(!b.isIdle) - Number(!a.isIdle) || a.rest - b.rest).slice(0, 1),
   );
   return tightest.map((line) => {
-    const { unit, beyond, left, limit } = line;
+    const { unit, beyond, rest: left, limit } = line;
     const format = unit === "amount" ? money : count;
     const label = say(beyond ? `quota.offered.${unit}` : `quota.unit.${unit}`);
     return (

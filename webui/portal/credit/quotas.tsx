@@ -11,11 +11,11 @@ export function MyQuotas() {
       <Stack gap="sm">
         {data.lines.map((line) => {
           // Offered pages that are set aside for a box are still the user's.
-          const left = line.beyond ? Math.max(0, line.limit - line.used) : line.left;
+          const rest = line.beyond ? Math.max(0, line.limit - line.used) : line.rest;
           return (
             <QuotaBar
               key={`${line.kind} ${line.name} ${line.unit}`}
-              line={{ ...line, left, aside: [] }}
+              line={{ ...line, rest, aside: [] }}
               isOwn={line.kind === "user"}
             />
           );

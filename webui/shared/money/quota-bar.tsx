@@ -42,11 +42,11 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
           {isOwn ? label : `${line.name} · ${label}`}
         </Text>
         <Text size="sm" className="figures">
-          {say("quota.left", { left: format(line.left), limit })}
+          {say("quota.left", { left: format(line.rest), limit })}
         </Text>
       </Group>
       <Box my={4}>
-        <QuotaLeftBar left={line.left} limit={line.limit} />
+        <QuotaLeftBar left={line.rest} limit={line.limit} />
       </Box>
       <Text size="xs" c="dimmed">
         {[

@@ -52,7 +52,8 @@ export const quotaLine = z
       .exactOptional()
       .describe("Set if these offered pages are not used, because a budget or the establishment pays."),
     used: z.int(),
-    left: z.int().describe("What is neither used nor reserved for a job, including `aside`."),
+    left: z.int().describe("What is neither used nor set aside."),
+    rest: z.int().describe("All that remains, including what is set aside for boxes."),
     ...offer,
     aside: z
       .array(

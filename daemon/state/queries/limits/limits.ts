@@ -9,7 +9,7 @@ import type { RuleBook } from "#domain/limits/print-rule.ts";
 import { type Quota, type QuotaLine, type QuotaOwner, spanAt } from "#domain/limits/quota.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";
 import type { LongWork } from "#domain/long-work.ts";
-import { creditOf } from "#domain/money/account.ts";
+import { availableCredit, creditOf } from "#domain/money/account.ts";
 import {
   type IneffectiveRule,
   listIneffectiveRules,
@@ -129,7 +129,8 @@ function listQuotaLines(
       limit: account.limit,
       ...(each.limit === account.limit ? {} : { nextLimit: each.limit }),
       used: account.limit - account.balance,
-      left: creditOf(account),
+      left: Math.max(0, availableCredit(account)),
+      rest: creditOf(account),
       ...each.quota.offered,
       span: each.quota.span,
       next: spanAt(each.quota, state.at).next,
