@@ -101,7 +101,7 @@ export const nouns: Readonly<Record<string, () => Promise<Command | readonly Com
   sim: async () => (await import("#features/terminals/cli.ts")).simCommands,
 };
 
-/** Loads only the commands of `word` if it is a noun above, which saves a command time, and else all. */
+/** Loads only the commands of the typed noun, so that `quoin` starts faster. Any other word loads all. */
 export async function loadCommands(word = ""): Promise<Command[]> {
   const all = Object.entries(nouns);
   const named = all.filter(([names]) => names.split(" ").includes(word));

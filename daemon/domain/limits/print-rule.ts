@@ -37,7 +37,7 @@ interface Condition<Value> {
   readonly unknownTo: readonly RuleUse[];
   readonly audit: ConditionAudit;
   readonly matches: (value: Value, print: Print) => boolean;
-  /** Set if the value is a bound, which a figure must be over or under. */
+  /** Set for a threshold, such as "more than 50 pages": on which side of its value the condition matches. */
   readonly bound?: "over" | "under";
 }
 
