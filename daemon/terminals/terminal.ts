@@ -4,11 +4,8 @@
 import type { CutOff } from "#domain/boxes/offline-status.ts";
 import { defined } from "#domain/defined.ts";
 import type { QueueName, UserId } from "#domain/ids.ts";
-import { finishAtOnce } from "#domain/long-work.ts";
-import { type Money, money, zero } from "#domain/money/money.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { sumBy } from "#domain/sum.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
 import type { UserSession } from "./job-selection.ts";
@@ -24,6 +21,7 @@ import {
   type TerminalKey,
   type TerminalSession,
 } from "./states-and-timeouts.ts";
+import { TerminalPayments } from "./terminal-payments.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 import type { Touch } from "./touch.ts";
 import { listRunsOf } from "./transitions/coin-change-transitions.ts";
@@ -87,9 +85,6 @@ export const pageMs = 2_500;
 /** Changes are debounced for this long, because they often come in bursts, such as from a run of jobs. */
 const debounceMs = 100;
 
-/** How long change waits for a printer to confirm a stop. A later refund stays credit. */
-const refundWaitMs = 30_000;
-
 /** States in which money just paid by bank card might still be spent on prints or copies. */
 const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
   "releasing",
@@ -145,11 +140,7 @@ class TerminalShell implements TerminalHandle {
   #slot: CoinSlot | undefined;
   #copier: OpenCopier | undefined;
   #scansOnly = false;
-  /** The open bank card payment. `done` resolves to the amount that goes back to the card. */
-  #payment: { done(isSpent: boolean): Promise<Money> } | undefined;
-  #paymentEnded: Promise<unknown> = Promise.resolve();
-  /** The card payment that is asked for and not cancelled. */
-  #wantedPayment: number | undefined;
+  readonly #payments: TerminalPayments;
   readonly #walkUp: WalkUpService | undefined;
   readonly #unfollowOffers: () => void;
 
@@ -173,6 +164,13 @@ class TerminalShell implements TerminalHandle {
       giveBack: () => this.giveBack(),
     });
     this.#walkUp = walkUp?.service;
+    this.#payments = new TerminalPayments(parts, {
+      walkUp: this.#walkUp,
+      reserved: this.#effects.reserved,
+      visit: () => this.#visit,
+      runsOf: (user) => listRunsOf(this.#session, user),
+      dispatch: (input) => this.#dispatch(input),
+    });
     this.#lastScreen = JSON.stringify(this.screen());
     this.#shownAt = parts.clock.monotonic();
     const unfollow = [
@@ -332,7 +330,7 @@ class TerminalShell implements TerminalHandle {
       this.#isDispatching = false;
     }
     if (this.#effects.isPricing) return;
-    if (!printingStates.has(this.#session.state.name)) void this.#endPayment();
+    if (!printingStates.has(this.#session.state.name)) void this.#payments.endCardPayment();
     this.#publishScreen();
   }
 
@@ -406,12 +404,11 @@ class TerminalShell implements TerminalHandle {
       case "pay-copies-by":
         return this.#copier?.payBy(effect.purse);
       case "pay-by-card":
-        return void this.#payByCard(effect);
+        return void this.#payments.payByCard(effect);
       case "cancel-card":
-        this.#wantedPayment = undefined;
-        return this.#parts.service.cancelCard?.(this.#parts.terminal.name);
+        return this.#payments.cancelCard();
       case "give-back":
-        return void this.#giveChange(effect);
+        return void this.#payments.giveChange(effect, this.#slot);
       case "wake": {
         this.#cancelWake();
         if (effect.at !== undefined) {
@@ -431,98 +428,12 @@ class TerminalShell implements TerminalHandle {
   #noteCopies(totals: CopierSessionTotals): void {
     const hasSpent = totals.amount > (this.#visit?.copied?.amount ?? 0);
     this.#dispatch({ name: "copied", ...totals });
-    if (hasSpent && this.#payment && this.#session.state.name === "copying") void this.#endPayment(true);
+    if (hasSpent && this.#session.state.name === "copying") void this.#payments.endCardPayment(true);
   }
 
-  async #giveChange({ id, amount }: Extract<Effect, { name: "give-back" }>): Promise<void> {
-    const slot = this.#slot;
-    const user = this.#visit?.person.id;
-    try {
-      // Only a visitor keeps the terminal meanwhile. A member's late coins would drop to the next person.
-      if (user && this.#visit?.person.guest) await this.#waitForRefund(user);
-      const paid = money(Math.max(0, amount - (await this.#endPayment())));
-      if (user && this.#walkUp) await this.#walkUp.bookCopies(user);
-      const spare = user ? this.#findSpareCredit(user) : zero;
-      const change = await slot?.giveBack(money(Math.min(paid, spare)));
-      this.#dispatch({ name: "given-back", id, ...change });
-    } catch (error) {
-      this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });
-      this.#dispatch({ name: "given-back", id });
-    }
-  }
-
-  /** Waits for the end of a print that is being stopped, which decides how much is left. */
-  async #waitForRefund(user: UserId): Promise<void> {
-    const { clock } = this.#parts;
-    const isStopping = () =>
-      this.#effects.reserved.whenFreed(user) !== undefined ||
-      listRunsOf(this.#session, user).some(({ current }) => current?.stopping);
-    const until = clock.monotonic() + refundWaitMs;
-    while (isStopping() && clock.monotonic() < until) await clock.sleep(debounceMs);
-  }
-
-  /** Returns how much can be given back without starving the user's prints that have not begun. */
-  #findSpareCredit(user: UserId): number {
-    const { service } = this.#parts;
-    // A print reports progress once its price is reserved.
-    const unstarted = listRunsOf(this.#session, user).flatMap(({ current, left }) =>
-      current && !current.progress ? [current.order, ...left] : left,
-    );
-    if (unstarted.length === 0) return Number.POSITIVE_INFINITY;
-    const unreserved = unstarted.filter(({ job }) => !this.#effects.reserved.has(job));
-    const price = sumBy(finishAtOnce(service.quoteAll(unreserved)), ({ answer }) =>
-      isRefusal(answer) || answer.purse ? 0 : answer.total,
-    );
-    return Math.max(0, (service.userCredit(user)?.spendable ?? 0) - price);
-  }
-
-  async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
+  async #settleVisit(effect: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
     this.#closeDevices();
-    const ending = await this.#walkUp?.settle({
-      user,
-      paid,
-      endCardPayment: () => this.#waitForRefund(user).then(() => this.#endPayment()),
-      findSpareCredit: () => this.#findSpareCredit(user),
-    });
-    this.#dispatch({ name: "settled", id, ending: ending ?? {} });
-  }
-
-  async #payByCard({ id, user, amount }: Extract<Effect, { name: "pay-by-card" }>): Promise<void> {
-    const { service, terminal, log } = this.#parts;
-    this.#wantedPayment = id;
-    try {
-      if (this.#visit?.copied?.pages) await this.#walkUp?.bookCopies(user);
-      if (this.#payment) await this.#endPayment();
-      const asked = this.#wantedPayment === id ? service.payByCard?.(user, amount, terminal.name) : undefined;
-      const paid = (await asked) ?? refuse("card-not-paid");
-      if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
-      this.#payment = {
-        done: async (isSpent) => {
-          const isReverted = !isSpent && paid.isUnspent?.() === true;
-          const ended = paid.done(isSpent);
-          if (isReverted) this.#dispatch({ name: "card-reverted", user, amount });
-          await ended.catch((error: unknown) => log.warn("a card payment did not end", { error }));
-          return isReverted ? amount : zero;
-        },
-      };
-      this.#dispatch({ name: "paid", id });
-    } catch (error) {
-      log.warn("a card payment failed", { error, terminal: terminal.name });
-      this.#dispatch({ name: "failed", id, problem: refuse("card-not-paid") });
-    }
-  }
-
-  /**
-   * Tells the bank card reader the outcome of a payment, once nothing more can be printed with that payment.
-   */
-  async #endPayment(isSpent = false): Promise<Money> {
-    const payment = this.#payment;
-    this.#payment = undefined;
-    const reverted = payment?.done(isSpent);
-    if (reverted) this.#paymentEnded = reverted;
-    // Change is computed from the balance, so it also waits for a payment that is already ending.
-    await this.#paymentEnded;
-    return reverted ?? zero;
+    await this.#payments.settleVisit(effect);
   }
 
   #endSignIn(): void {
