@@ -14,6 +14,7 @@ import {
   onlyIfSet,
   reasonOption,
   text,
+  usageError,
 } from "#cli/declare.ts";
 import { printerAndDayOptions } from "#cli/filter-options.ts";
 import { flag } from "#cli/options.ts";
@@ -103,6 +104,15 @@ export const jobCommands = noun("job", [
       reason: reasonOption.required(),
     },
     route: "PUT /api/v1/jobs/{job}/refund",
+    async input({ id, ...refund }, { client }) {
+      const { amount, pages, colorPages } = refund;
+      if (pages === undefined || (amount ?? colorPages) !== undefined) return refund;
+      const whole = (await findJob(client, id))?.refundablePages;
+      // The box would refund the average price of a page.
+      if (whole && pages < whole.pages && whole.colorPages > 0 && whole.colorPages < whole.pages)
+        throw usageError("cli.usage.refund-color");
+      return refund;
+    },
     show: async ({ say, money, client }, { givenBack, pages: n }, { id, pages, colorPages }) => [
       givenBack > 0 && say("cli.job-refunded", { number: id, amount: money(givenBack) }),
       (givenBack === 0 || (pages ?? colorPages) !== undefined) && say("cli.job-refunded-pages", { n }),
@@ -150,9 +160,13 @@ async function readLiveJobs({ client }: Context, query: object): Promise<{ jobs:
   return { jobs, total: jobs.length };
 }
 
-/** A job's parts share its number, but each has its own charge. The caller may lack the right to read jobs. */
+/** Whoever may refund can lack the right to read jobs. */
+const findJob = (client: Context["client"], job: string) =>
+  client.call("GET /api/v1/jobs/{job}", { params: { job } }).catch(() => undefined);
+
+/** A job's parts share its number, but each has its own charge. */
 async function mentionRest({ say, client }: Pick<Context, "say" | "client">, job: string): Promise<Lines> {
-  const found = await client.call("GET /api/v1/jobs/{job}", { params: { job } }).catch(() => undefined);
+  const found = await findJob(client, job);
   // If the first part printed nothing, a number has meant the later part that did.
   return (
     found?.restJob !== undefined &&
