@@ -67,10 +67,14 @@ interface LocalParts {
 }
 
 /**
- * Says whether a folder is on a different disk than the data directory. Throws if the folder does not exist.
+ * Says whether a folder is on a different disk than the data directory. `/tmp` is none: it is emptied at each
+ * start. Throws if the folder does not exist.
  */
-export const isOnOtherDisk = async (folder: string, data: string): Promise<boolean> =>
-  (await stat(folder)).dev !== (await stat(data)).dev;
+export async function isOnOtherDisk(folder: string, data: string): Promise<boolean> {
+  const { dev } = await stat(folder);
+  const isTemporary = folder.startsWith("/tmp") && dev === (await stat("/tmp")).dev;
+  return !isTemporary && dev !== (await stat(data)).dev;
+}
 
 /** The most backups with the same base name that one folder may hold. */
 const maxSameNameFiles = 99;

@@ -51,6 +51,15 @@ test("a disk that is mounted on the folder later counts once the plan is saved, 
   assert.equal(await save(), true);
 });
 
+test("a folder in /tmp does not count as another disk, even if /tmp is a file system of its own", async (t) => {
+  const { deps } = fakeBox(new ManualClock(0));
+  const [data, folder] = await Promise.all([mkdtemp("/dev/shm/quoin-data-"), mkdtemp("/tmp/quoin-folder-")]);
+  t.after(() => Promise.all([data, folder].map((each) => rm(each, { recursive: true, force: true }))));
+  await saveBackupPlan({ ...deps, data }, { folder }, by);
+  const plan = deps.accounting.query({ name: "nightly-backup" });
+  assert.deepEqual([plan?.folder, plan?.otherDisk], [folder, undefined]);
+});
+
 test("an empty user name removes the file server's account and its password", async () => {
   const { deps } = fakeBox(new ManualClock(0));
   const nightlyBackups = Object.assign(Object.create(deps.nightlyBackups), { runDue: async () => undefined });
