@@ -160,7 +160,8 @@ async function useUp(site: Site, login: string, left: number, refusal: string): 
 
 /** Returns what a box shows of a closed month, with the bytes of its statement and its journal. */
 async function readMonth(box: TestBox, month: string) {
-  const shown = await until(() => box.quoin("month", "show", month), "the box knows of the closing");
+  const answer = await until(() => box.quoin("month", "show", month), "the box knows of the closing");
+  const { unconfirmedTime: _boxTime, ...shown } = answer;
   const [{ number = "" } = {}] = shown["statements"] as { number?: string }[];
   const save = async (name: string, ...words: string[]): Promise<Buffer> => {
     await box.quoin("month", ...words, join(box.data, name));
