@@ -25,7 +25,8 @@ const mayDiffer: Readonly<Record<string, RegExp>> = {
   "the old box stays listed as removed": /^\/cluster \.boxes\[removed\]/,
   "another voter may lead, or be a step ahead": /^\/cluster \S+\.(executor|behind) /,
   "time has passed, and a box has started":
-    /\.(now|startedAt|joinedAt|seenAt|changedAt) |^\/plain-printing \.since/,
+    /\.(now|startedAt|joinedAt|seenAt|changedAt|unconfirmedTime) |^\/plain-printing \.since/,
+  "a box that was off for long enough has an alert": /^\/reports\/(alerts|operations) /,
   "the ledger has more audit rows": /\.upTo |^\/(ledger\/verification\S*|status) \S*\.(rows|at) /,
   "these measure the machine":
     /\.(free|memoryBytes|freeMemoryBytes|loop\.\w+|storage\.\w+|store\.(bytes|keys|revision)) /,
