@@ -29,10 +29,10 @@ export const updates: Translation<typeof english> = {
   "doctor.disk-readable": "Si le disque du boîtier est volé, ses données sont lisibles.",
   "doctor.disk-readable.remedy": "Réinstallez le boîtier avec une puce TPM, ou une clé USB pour sa clé.",
   "doctor.recovery-key": "La clé de secours du disque n'a pas été notée.",
-  "doctor.recovery-key.remedy": "Ouvrez État du boîtier, et notez-la.",
+  "doctor.recovery-key.remedy": "Ouvrez la page du boîtier, et notez-la.",
   "doctor.on-stick":
     "Ce boîtier fonctionne sur un support USB. Vous pouvez l'installer sur un disque interne.",
-  "doctor.on-stick.remedy": "Ouvrez État du boîtier, et choisissez le disque. Une clé USB s'use vite.",
+  "doctor.on-stick.remedy": "Ouvrez la page du boîtier, et choisissez le disque. Une clé USB s'use vite.",
   "disk.partition": "Partition {number}",
   "disk.no-partition": "Aucune partition trouvée.",
   "disk.install": "Installer sur ce disque",

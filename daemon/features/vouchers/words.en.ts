@@ -7,7 +7,7 @@ export const vouchers = {
     "Each voucher adds its value once: as a payment if it is sold, as free credit if it is a gift.",
   "voucher.origin": "Sold or given",
   "voucher.origin.taken": "Sold",
-  "voucher.origin.taken.hint": "Each counts in the takings when it is used, and is the person's own money.",
+  "voucher.origin.taken.hint": "Each adds the person's own money. Their sale is not in the takings.",
   "voucher.origin.offered": "Given",
   "voucher.origin.offered.hint": "Free credit until the end of the year. It is never paid out.",
   "voucher.origin.carried-over": "Sold earlier",

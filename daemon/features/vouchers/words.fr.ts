@@ -10,7 +10,7 @@ export const vouchers: Translation<typeof english> = {
     "Chaque bon ajoute sa valeur une seule fois : un paiement s'il est vendu, du crédit offert sinon.",
   "voucher.origin": "Vendus ou offerts",
   "voucher.origin.taken": "Vendus",
-  "voucher.origin.taken.hint": "Chaque bon utilisé compte dans les recettes. Cet argent est à la personne.",
+  "voucher.origin.taken.hint": "Cet argent est à la personne. La vente des bons n'est pas dans les recettes.",
   "voucher.origin.offered": "Offerts",
   "voucher.origin.offered.hint": "Du crédit offert jusqu'à la fin de l'année, jamais remboursé.",
   "voucher.origin.carried-over": "Déjà vendus",
