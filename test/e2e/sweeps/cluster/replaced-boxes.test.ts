@@ -30,6 +30,7 @@ const mayDiffer: Readonly<Record<string, RegExp>> = {
   "the ledger has more audit rows": /\.upTo |^\/(ledger\/verification\S*|status) \S*\.(rows|at) /,
   "these measure the machine":
     /\.(free|memoryBytes|freeMemoryBytes|loop\.\w+|storage\.\w+|store\.(bytes|keys|revision)) /,
+  "other tests add interfaces to the machine": /^\/network \.interfaces/,
   "a record that was handed over has a new version": /\.version = \d+$/,
   "what the old box's file set is now set in the console": /^\/settings \S+\.(source|where|changed\.\w+) /,
   "a box learns a printer's state when it first asks":

@@ -42,10 +42,11 @@ test("with more time, a leader whose etcd stalls stays the leader, and no box is
   await formCluster(boxes, 3);
   assert.deepEqual(await Promise.all(boxes.all.map(readTimes)), Array(3).fill("200,1000"));
 
-  // The third box is off during the change. It is the first to start with it, and the others follow by themselves.
-  await boxes.at(2).stop();
+  // The third box is the first to start with the change, and the others follow by themselves.
   const values = { "cluster.waitSeconds": "5" };
   await until(() => boxes.at(0).client.call("PATCH /api/v1/settings", { body: { values } }), "the change");
+  await until(async () => (await boxes.at(2).client.call("GET /api/v1/settings", {})).waits, "it arrives");
+  await boxes.at(2).stop();
   await boxes.restart(2);
   for (const plan of boxes.all)
     await untilEqualInCluster(`${plan.name} has restarted its etcd`, () => readTimes(plan), "500,5000");
