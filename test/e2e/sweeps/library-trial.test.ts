@@ -59,6 +59,7 @@ test("the test with a card asks for the client certificate, and then shows what 
   await picture("library-trial");
   await page.setViewportSize(sizes.phone);
   await picture("library-trial-phone");
-  assert.doesNotMatch(JSON.stringify(await box.client.call("GET /api/v1/settings", {})), /PRIVATE KEY-----/);
+  const settings = JSON.stringify(await box.client.call("GET /api/v1/settings", {}));
+  assert.doesNotMatch(settings, /BEGIN [A-Z ]*PRIVATE KEY/);
   assert.equal(await new ApiBrowser(box).signIn(barcode, { password: pin }), "done");
 });
