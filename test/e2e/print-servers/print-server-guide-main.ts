@@ -1,6 +1,7 @@
 // Follows the manual's chapter on print servers, from installing Quoin's package to the first charged page,
 // on a server with CUPS and twenty queues, and prints each step's duration. Runs as root on a disposable
 // machine: see sweeps/servers/print-server-guide.test.ts.
+import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -125,13 +126,16 @@ try {
   await step("redirect one queue", () =>
     sh("quoin print-server redirect salle-1 --mode direct --trust > one"),
   );
-  await step("print a page, and see its price in the console", async () => {
+  await step("print a page, and see it in the console", async () => {
     await sh("lp -d salle-1 -U amelie -t Essay essay.pdf");
     await page.goto(new URL("/admin/jobs/ended", address).href);
     await page
       .getByRole("row", { name: /Essay/ })
-      .getByText(/€0\.[1-9]/)
+      .getByText("Printed")
       .waitFor();
+    // The first steps give pupils free pages, which pay for this print.
+    const [{ id }] = JSON.parse(await sh("quoin job list --ended --json")).jobs;
+    assert.ok(JSON.parse(await sh(`quoin job show ${id} --json`)).offered.amount > 0);
   });
   printDuration("first charged page, from the installation", begun);
   await picture(page, "charged");

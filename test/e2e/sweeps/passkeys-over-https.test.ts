@@ -63,8 +63,8 @@ test("over HTTPS an administrator adds a passkey, signs in with it and confirms 
   assert.equal(cookies.find((each) => each.name === "__Host-quoin-passkey")?.secure, true);
 
   await clock.forward(box, 3600);
-  await page.getByRole("button", { name: /Ajouter 80,00/ }).click();
+  await page.getByRole("button", { name: /Encaisser 80,00/ }).click();
   await button("sign-in.passkey").click();
-  await waitForAmount(page.getByText("80,00 € ajoutés à Amélie."));
+  await waitForAmount(page.getByText("80,00 € encaissés pour Amélie."));
   assert.equal((await fetchUser(box)).balance, 850_000);
 });
