@@ -129,10 +129,7 @@ try {
   await step("print a page, and see it in the console", async () => {
     await sh("lp -d salle-1 -U amelie -t Essay essay.pdf");
     await page.goto(new URL("/admin/jobs/ended", address).href);
-    await page
-      .getByRole("row", { name: /Essay/ })
-      .getByText("Printed")
-      .waitFor();
+    await page.getByRole("row", { name: /Essay/ }).getByText("Printed").waitFor();
     // The first steps give pupils free pages, which pay for this print.
     const [{ id }] = JSON.parse(await sh("quoin job list --ended --json")).jobs;
     assert.ok(JSON.parse(await sh(`quoin job show ${id} --json`)).offered.amount > 0);

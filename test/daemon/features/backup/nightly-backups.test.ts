@@ -51,9 +51,14 @@ test("a disk that is mounted on the folder later counts once the plan is saved, 
   assert.equal(await save(), true);
 });
 
-test("a folder in /tmp does not count as another disk, even if /tmp is a file system of its own", async (t) => {
+test("a folder in /tmp does not count as another disk, even if /tmp is a file system of its own", {
+  skip: tmpdir() !== "/tmp" && "temporary files lie elsewhere",
+}, async (t) => {
   const { deps } = fakeBox(new ManualClock(0));
-  const [data, folder] = await Promise.all([mkdtemp("/dev/shm/quoin-data-"), mkdtemp("/tmp/quoin-folder-")]);
+  const [data, folder] = await Promise.all([
+    mkdtemp("/dev/shm/quoin-data-"),
+    mkdtemp(join(tmpdir(), "quoin-folder-")),
+  ]);
   t.after(() => Promise.all([data, folder].map((each) => rm(each, { recursive: true, force: true }))));
   await saveBackupPlan({ ...deps, data }, { folder }, by);
   const plan = deps.accounting.query({ name: "nightly-backup" });

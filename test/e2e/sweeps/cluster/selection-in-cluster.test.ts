@@ -62,7 +62,7 @@ test("a confirmed selection is reserved whole, and each page that came out is ch
   await t.test("all three print although the main box loses power during the first", async () => {
     await confirmThree([boxes.at(1), boxes.at(1), boxes.at(1)]);
     await boxes.cutPower(0);
-    await until(async () => printer.paper.length === 16, "the later documents");
+    await untilEqualInCluster("the pages of the later documents", () => printer.paper.length, 16);
     await boxes.restart(0);
     await assertPaid(6, 16);
   });
