@@ -69,7 +69,7 @@ test("a banner keeps its size and costs its area, whether or not the client name
   await page.getByLabel("1 m² in colour").scrollIntoViewIfNeeded();
   await admin.picture("plotter-prices-phone");
   await admin.assertAccessible();
-  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Save" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.equal((await box.client.call("GET /api/v1/prices", {})).prices[0]?.sizes.a0, 16_000);
 
