@@ -89,7 +89,7 @@ test(
     await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["auditor"], scope: {} } });
     await signInDirectly(window, box, "ines");
     await page.goto(`${box.ready.http}/admin`);
-    await openConsolePage(page, "Réglages", "Avancé");
+    await openConsolePage(page, "Réglages");
     await page.waitForURL(/admin\/log$/);
   },
 );
