@@ -23,7 +23,7 @@ interface Shell {
   dispatch(input: Input): void;
 }
 
-/** How long change waits for a printer to confirm a stop. A later refund stays credit. */
+/** How long to wait for a stopped print's refund before giving change. A later refund stays on the account. */
 const refundWaitMs = 30_000;
 const refundPollMs = 100;
 
@@ -33,7 +33,7 @@ export class TerminalPayments {
   /** The open bank card payment. `done` resolves to the amount that goes back to the card. */
   #payment: { done(isSpent: boolean): Promise<Money> } | undefined;
   #paymentEnded: Promise<unknown> = Promise.resolve();
-  /** The card payment that is asked for and not cancelled. */
+  /** The id of the card payment that the user asked for. Cleared if they cancel it. */
   #wantedPayment: number | undefined;
 
   constructor(parts: Parts, shell: Shell) {
@@ -122,7 +122,7 @@ export class TerminalPayments {
     while (isStopping() && clock.monotonic() < until) await clock.sleep(refundPollMs);
   }
 
-  /** Returns how much can be given back without starving the user's prints that have not begun. */
+  /** Returns how much can be given back while leaving enough for the user's prints that have not begun. */
   #findSpareCredit(user: UserId): number {
     const { service } = this.#parts;
     const { reserved, runsOf } = this.#shell;

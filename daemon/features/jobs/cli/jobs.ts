@@ -108,7 +108,7 @@ export const jobCommands = noun("job", [
       const { amount, pages, colorPages } = refund;
       if (pages === undefined || (amount ?? colorPages) !== undefined) return refund;
       const whole = (await findJob(client, id))?.refundablePages;
-      // The box would refund the average price of a page.
+      // Without --color, the box would refund the average of the colour and black prices.
       if (whole && pages < whole.pages && whole.colorPages > 0 && whole.colorPages < whole.pages)
         throw usageError("cli.usage.refund-color");
       return refund;
@@ -160,7 +160,7 @@ async function readLiveJobs({ client }: Context, query: object): Promise<{ jobs:
   return { jobs, total: jobs.length };
 }
 
-/** Whoever may refund can lack the right to read jobs. */
+/** Returns undefined if the job cannot be read: a caller may refund without the right to read jobs. */
 const findJob = (client: Context["client"], job: string) =>
   client.call("GET /api/v1/jobs/{job}", { params: { job } }).catch(() => undefined);
 
