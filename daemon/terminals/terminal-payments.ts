@@ -23,7 +23,7 @@ interface Shell {
   dispatch(input: Input): void;
 }
 
-/** How long to wait for a stopped print's refund before giving change. A later refund stays on the account. */
+/** How long to wait for a stopped print's refund before giving change. A later one stays on the account. */
 const refundWaitMs = 30_000;
 const refundPollMs = 100;
 

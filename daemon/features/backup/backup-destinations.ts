@@ -67,8 +67,8 @@ interface LocalParts {
 }
 
 /**
- * Says whether a folder is on a different disk than the data directory. `/tmp` never counts, because a restart
- * empties it. Throws if the folder does not exist.
+ * Says whether a folder is on a different disk than the data directory. `/tmp` never counts, because a
+ * restart empties it. Throws if the folder does not exist.
  */
 export async function isOnOtherDisk(folder: string, data: string): Promise<boolean> {
   const { dev } = await stat(folder);
