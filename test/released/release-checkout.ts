@@ -8,7 +8,7 @@ import { type Checkout, type Replacement, replaceTexts } from "#test/rig/checkou
 /** The commit of the second release, whose feature level is 2. */
 const secondRelease = "2ca19fdc611ac4f04755301e64888554754a2050";
 /** The commit of the last release, which `npm run release` sets. */
-const lastRelease = "c13794d3260006e0395576c4f315838ac2013936";
+const lastRelease = "8c27da1451f05d5d2f18c407656c63565140db91";
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
