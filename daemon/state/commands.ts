@@ -13,10 +13,6 @@ export type Command<N extends CommandName = CommandName> = CommandOf<AllCommands
 
 export type Outcome<N extends CommandName = CommandName> = AllCommands[N]["answer"] | Refusal;
 
-/** Returns the feature level that all boxes must support for a command; infinite for an unknown command. */
-export const levelOfCommand = (name: string): number =>
-  findCommandEntry(name)?.level ?? Number.POSITIVE_INFINITY;
-
 export const offlineRuleOf = (name: CommandName): OfflineRule => findCommandEntry(name)?.offline ?? "never";
 
 /** Says whether a command only signs a browser in or out, or counts failed attempts. */

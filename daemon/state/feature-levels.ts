@@ -8,7 +8,14 @@ import { keys, type Meta } from "./storage/keys.ts";
  * field that other boxes must maintain. A new command is given that level in its command table. Later code
  * must still understand the decisions and journal entries of every released level.
  */
-export const ownFeatureLevel = 5;
+export const ownFeatureLevel = 6;
+
+/**
+ * The one switch. Whatever this release adds to the shared data, and a box of the previous release would not
+ * understand or maintain, is written only once this is true. The next release deletes every use.
+ */
+export const isEveryBoxUpdated = (state: { get(key: typeof keys.meta): Meta | undefined }): boolean =>
+  featureLevelOf(state.get(keys.meta)) >= ownFeatureLevel;
 
 /** Passwords are encrypted in a box's settings file and in webhooks' addresses. */
 export const encryptedSettingsFrom = 3;

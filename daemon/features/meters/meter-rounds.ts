@@ -12,7 +12,6 @@ import { listDevices } from "#features/reports/index.ts";
 import { dayAt } from "#runtime/days.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
-import { levelOfCommand } from "#state/commands.ts";
 import { deviceIdentitiesFrom } from "#state/feature-levels.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 import { loadWaitingReadings, maxWaitingReadings, saveWaitingReadings } from "./waiting-readings.ts";
@@ -58,8 +57,7 @@ export class MeterRounds {
   }
 
   async run(): Promise<void> {
-    const { accounting, clock, time } = this.#parts;
-    if (accounting.query({ name: "level" }) < levelOfCommand("record-meter")) return;
+    const { clock, time } = this.#parts;
     // A clock that is behind would give today's counters to a day that is over.
     const trust = time.trust();
     if (!trust.trusted && (trust.byMs ?? 0) < 0) return;

@@ -15,7 +15,7 @@ import { isFault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { uuidv7 } from "#runtime/random.ts";
-import { type Command, levelOfCommand } from "#state/commands.ts";
+import type { Command } from "#state/commands.ts";
 import type { NotificationsContext } from "./service.ts";
 
 /** Polling interval. An alert is recorded once two polls have seen it. */
@@ -64,8 +64,6 @@ export class AlertWatch {
   }
 
   async poll(): Promise<void> {
-    const { accounting } = this.#deps;
-    if (accounting.query({ name: "level" }) < levelOfCommand("report-alert")) return;
     const now = await this.#devices();
     for (const state of now) this.#compare(state);
     await this.#send();

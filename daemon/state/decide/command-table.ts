@@ -49,11 +49,8 @@ export interface CommandEntry<C, Answer, Offline = OfflineRule> {
    * writes are dropped if it returns a refusal.
    */
   readonly decide: (command: C, view: View) => Answer | Refusal;
-  /**
-   * The feature level that introduced the command (`daemon/state/feature-levels.ts`). A command's level never
-   * changes. The command is refused until the software on every box supports that level.
-   */
-  readonly level: number;
+  /** Set if the previous release lacks the command, which is then refused until every box is updated. */
+  readonly isNew?: true;
   readonly observer: ObserverRule | ((command: C) => ObserverRule);
   readonly permission: PermissionRule | ((command: C) => PermissionRule);
   readonly offline: Offline;

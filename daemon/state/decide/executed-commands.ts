@@ -15,7 +15,6 @@ export interface ExecutedCommands {
 export const executedCommands: CommandTable<ExecutedCommands> = {
   "record-executed": {
     decide: recordExecuted,
-    level: 3,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },

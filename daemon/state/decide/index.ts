@@ -5,7 +5,7 @@ import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/ac
 import type { CommandId } from "#domain/ids.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
-import { featureLevelOf, ownFeatureLevel } from "../feature-levels.ts";
+import { featureLevelOf, isEveryBoxUpdated, ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../storage/keys.ts";
 import type { View } from "../storage/transaction-view.ts";
 import { recordAccountControl } from "./access/account-control.ts";
@@ -39,7 +39,7 @@ export function decide<N extends CommandName>(command: Command<N>, view: View): 
   const level = featureLevelOf(view.get(keys.meta));
   if (level > ownFeatureLevel) return refuse("box-outdated");
   const entry = findCommandEntry(name);
-  if (!entry || entry.level > level) return refuse("upgrade-under-way");
+  if (!entry || (entry.isNew && !isEveryBoxUpdated(view))) return refuse("upgrade-under-way");
   // The safeguards are no part of what is asked, so they must not reach a record or a repeat's fingerprint.
   const { safeguards, ...asked } = command as Command;
   const context = { entry, view, safeguards };

@@ -52,7 +52,7 @@ export const nextVersionChanges: readonly Replacement[] = [
       view.put(keys.printer(printer), { ...before, place });
       return { done: true };
     },
-    level: ${next.level},
+    isNew: true,
     observer: "nothing",
     permission: "administrator",
     offline: "never",

@@ -55,7 +55,7 @@ export interface LeaseCommands {
   "remove-lease-invoice": { input: { device: string; invoice: string }; answer: Done };
 }
 
-const rules = { level: 3, ...usualRules.operator("local.change"), checkReach };
+const rules = { ...usualRules.operator("local.change"), checkReach };
 
 export const leaseCommands: CommandTable<LeaseCommands> = {
   "set-lease": { decide: setLease, ...rules },

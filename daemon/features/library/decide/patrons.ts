@@ -21,7 +21,7 @@ export interface PatronCommands {
 
 export const patronCommands: CommandTable<PatronCommands> = {
   // Only a voter asks the library system.
-  "record-patron": { decide: recordPatron, level: 4, ...usualRules.voter("administrator") },
+  "record-patron": { decide: recordPatron, ...usualRules.voter("administrator") },
 };
 
 /** The library gives groups as an untrusted sign-in service does. No such service has a space in its name. */

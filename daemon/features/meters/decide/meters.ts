@@ -25,7 +25,6 @@ export interface MeterCommands {
 export const meterCommands: CommandTable<MeterCommands> = {
   "record-meter": {
     decide: recordMeter,
-    level: 3,
     ...usualRules.ownBox("administrator"),
     repeat: "idempotent",
   },

@@ -29,7 +29,7 @@ export interface PrintServerCommands {
 }
 
 export const printServerCommands: CommandTable<PrintServerCommands> = {
-  "count-prints": { decide: countPrints, level: 2, ...usualRules.anyBox("prints.count") },
+  "count-prints": { decide: countPrints, ...usualRules.anyBox("prints.count") },
 };
 
 function countPrints(

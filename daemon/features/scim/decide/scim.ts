@@ -48,7 +48,7 @@ export interface ScimCommands {
 }
 
 // An observer cannot prove to a voter that it was shown the token, so it takes no pushes.
-const pushRules = { level: 3, ...usualRules.voter("settings.change") };
+const pushRules = usualRules.voter("settings.change");
 
 export const scimCommands: CommandTable<ScimCommands> = {
   "set-scim-token": { ...pushRules, decide: setToken, observer: "administrator" },

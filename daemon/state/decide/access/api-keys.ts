@@ -21,10 +21,10 @@ export interface ApiKeyCommands {
 }
 
 export const apiKeyCommands: CommandTable<ApiKeyCommands> = {
-  "add-api-key": { decide: addApiKey, level: 2, ...usualRules.operator("administrator") },
-  "end-api-key": { decide: endApiKey, level: 2, ...usualRules.operator("administrator") },
-  "take-over-api-key": { decide: takeOverApiKey, level: 3, ...usualRules.operator("administrator") },
-  "see-api-key": { decide: seeApiKey, level: 2, ...usualRules.anyBox("none") },
+  "add-api-key": { decide: addApiKey, ...usualRules.operator("administrator") },
+  "end-api-key": { decide: endApiKey, ...usualRules.operator("administrator") },
+  "take-over-api-key": { decide: takeOverApiKey, ...usualRules.operator("administrator") },
+  "see-api-key": { decide: seeApiKey, ...usualRules.anyBox("none") },
 };
 
 type Command<N extends keyof ApiKeyCommands> = CommandOf<ApiKeyCommands, N>;

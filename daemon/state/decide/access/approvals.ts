@@ -34,10 +34,9 @@ export interface ApprovalCommands {
 }
 
 export const approvalCommands: CommandTable<ApprovalCommands> = {
-  "set-approval-rule": { decide: setApprovalRule, level: 2, ...usualRules.operator("administrator") },
+  "set-approval-rule": { decide: setApprovalRule, ...usualRules.operator("administrator") },
   "ask-approval": {
     decide: askApproval,
-    level: 2,
     // The same box carries out the approved action later, without a browser session to authorise it.
     observer: "voter",
     // Roles are checked when the approved action is executed.
@@ -45,8 +44,8 @@ export const approvalCommands: CommandTable<ApprovalCommands> = {
     offline: "never",
     repeat: "by-id",
   },
-  "judge-act": { decide: judgeAct, level: 2, ...usualRules.operator("administrator") },
-  "end-act": { decide: endAct, level: 2, ...usualRules.ownBox("none") },
+  "judge-act": { decide: judgeAct, ...usualRules.operator("administrator") },
+  "end-act": { decide: endAct, ...usualRules.ownBox("none") },
 };
 
 type Command<N extends keyof ApprovalCommands> = CommandOf<ApprovalCommands, N>;

@@ -46,15 +46,14 @@ export interface CredentialCommands {
 }
 
 export const credentialCommands: CommandTable<CredentialCommands> = {
-  "add-card": { decide: addCard, level: 1, ...usualRules.person("cards.change") },
-  "remove-card": { decide: removeCard, level: 1, ...usualRules.person("cards.change") },
-  "set-code": { decide: setCode, level: 1, ...usualRules.person("cards.change") },
-  "remove-code": { decide: removeCode, level: 2, ...usualRules.person("cards.change") },
-  "add-queue-token": { decide: addQueueToken, level: 1, ...usualRules.person("people.change") },
-  "remove-queue-token": { decide: removeQueueToken, level: 1, ...usualRules.person("people.change") },
+  "add-card": { decide: addCard, ...usualRules.person("cards.change") },
+  "remove-card": { decide: removeCard, ...usualRules.person("cards.change") },
+  "set-code": { decide: setCode, ...usualRules.person("cards.change") },
+  "remove-code": { decide: removeCode, ...usualRules.person("cards.change") },
+  "add-queue-token": { decide: addQueueToken, ...usualRules.person("people.change") },
+  "remove-queue-token": { decide: removeQueueToken, ...usualRules.person("people.change") },
   "confirm-credentials": {
     decide: confirmCredentials,
-    level: 3,
     ...usualRules.person("cards.change"),
     repeat: "idempotent",
   },

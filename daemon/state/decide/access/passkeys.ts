@@ -10,7 +10,6 @@ import {
 } from "#domain/access/passkey.ts";
 import type { UserId } from "#domain/ids.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { passkeysFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -27,7 +26,7 @@ export interface PasskeyCommands {
   "remove-passkey": { input: { user: UserId; passkey: string }; answer: Done };
 }
 
-const ownPasskeys = { level: passkeysFrom, ...usualRules.person("administrator") };
+const ownPasskeys = usualRules.person("administrator");
 
 export const passkeyCommands: CommandTable<PasskeyCommands> = {
   "add-passkey": { decide: addPasskey, ...ownPasskeys },

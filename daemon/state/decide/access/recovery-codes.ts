@@ -25,10 +25,10 @@ export interface RecoveryCommands {
 }
 
 export const recoveryCommands: CommandTable<RecoveryCommands> = {
-  "set-recovery-code": { decide: setRecoveryCode, level: 4, ...usualRules.person("administrator") },
+  "set-recovery-code": { decide: setRecoveryCode, ...usualRules.person("administrator") },
   // An observer may be stolen. It is not believed about who stands at it, and it can read the hashes.
-  "accept-stick-code": { decide: acceptStickCode, level: 4, ...usualRules.voter("administrator") },
-  "recover-account": { decide: recoverAccount, level: 4, ...usualRules.voter("administrator") },
+  "accept-stick-code": { decide: acceptStickCode, ...usualRules.voter("administrator") },
+  "recover-account": { decide: recoverAccount, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof RecoveryCommands> = CommandOf<RecoveryCommands, N>;

@@ -34,12 +34,11 @@ export interface SamlMetadataCommands {
 export const samlMetadataCommands: CommandTable<SamlMetadataCommands> = {
   "set-saml-key": {
     decide: setSamlKey,
-    level: 3,
     ...usualRules.operator("administrator"),
     repeat: "idempotent",
   },
   // Whoever can set a provider's keys can sign in as anybody.
-  "record-metadata": { decide: recordMetadata, level: 3, ...usualRules.voter("administrator") },
+  "record-metadata": { decide: recordMetadata, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof SamlMetadataCommands> = CommandOf<SamlMetadataCommands, N>;

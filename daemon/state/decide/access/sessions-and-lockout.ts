@@ -52,7 +52,6 @@ export interface SignInCommands {
 export const signInCommands: CommandTable<SignInCommands> = {
   "open-session": {
     decide: openSession,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-sign-in",
@@ -60,7 +59,6 @@ export const signInCommands: CommandTable<SignInCommands> = {
   },
   "see-session": {
     decide: seeSession,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-sign-in",
@@ -68,16 +66,14 @@ export const signInCommands: CommandTable<SignInCommands> = {
   },
   "end-session": {
     decide: endSession,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-sign-in",
     repeat: "idempotent",
   },
-  "sign-out-user": { decide: signOutUser, level: 3, ...usualRules.operator("people.change") },
+  "sign-out-user": { decide: signOutUser, ...usualRules.operator("people.change") },
   "count-wrong-try": {
     decide: countFailedAttempt,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-sign-in",
@@ -85,14 +81,13 @@ export const signInCommands: CommandTable<SignInCommands> = {
   },
   "forgive-tries": {
     decide: forgiveAttempts,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-sign-in",
     repeat: "idempotent",
   },
-  "unlock-user": { decide: unlockUser, level: 3, ...usualRules.operator("people.change") },
-  "unlock-place": { decide: unlockPlace, level: 3, ...usualRules.operator("administrator") },
+  "unlock-user": { decide: unlockUser, ...usualRules.operator("people.change") },
+  "unlock-place": { decide: unlockPlace, ...usualRules.operator("administrator") },
 };
 
 type Command<N extends keyof SignInCommands> = CommandOf<SignInCommands, N>;

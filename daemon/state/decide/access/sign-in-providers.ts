@@ -87,16 +87,15 @@ type ProviderChange = Partial<
 >;
 
 export const signInProviderCommands: CommandTable<SignInProviderCommands> = {
-  "set-provider": { decide: setProvider, level: 2, ...usualRules.operator("administrator") },
-  "remove-provider": { decide: removeProvider, level: 2, ...usualRules.operator("administrator") },
+  "set-provider": { decide: setProvider, ...usualRules.operator("administrator") },
+  "remove-provider": { decide: removeProvider, ...usualRules.operator("administrator") },
   // Only a voter verifies an identity provider's response.
-  "record-sign-in": { decide: recordSignIn, level: 2, ...usualRules.voter("administrator") },
-  "unlink-user": { decide: unlinkUser, level: 3, ...usualRules.operator("roles.give") },
-  "set-second-factor": { decide: setSecondFactor, level: 2, ...usualRules.person("administrator") },
-  "remove-second-factor": { decide: removeSecondFactor, level: 2, ...usualRules.person("people.change") },
+  "record-sign-in": { decide: recordSignIn, ...usualRules.voter("administrator") },
+  "unlink-user": { decide: unlinkUser, ...usualRules.operator("roles.give") },
+  "set-second-factor": { decide: setSecondFactor, ...usualRules.person("administrator") },
+  "remove-second-factor": { decide: removeSecondFactor, ...usualRules.person("people.change") },
   "spend-second-factor": {
     decide: spendSecondFactor,
-    level: 2,
     // Only a voter verifies the codes of a second factor.
     observer: "voter",
     permission: "administrator",

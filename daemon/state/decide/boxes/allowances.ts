@@ -31,10 +31,9 @@ export interface AllowanceCommands {
 }
 
 export const allowanceCommands: CommandTable<AllowanceCommands> = {
-  "grant-allowance": { decide: grantAllowance, level: 1, ...usualRules.ownBox("none"), repeat: "idempotent" },
+  "grant-allowance": { decide: grantAllowance, ...usualRules.ownBox("none"), repeat: "idempotent" },
   "recall-allowance": {
     decide: recallAllowance,
-    level: 1,
     ...usualRules.anyBox("none"),
     repeat: "idempotent",
   },

@@ -48,14 +48,13 @@ export interface BackupCommands {
 }
 
 export const backupCommands: CommandTable<BackupCommands> = {
-  "set-nightly-backup": { decide: setNightlyBackup, level: 2, ...usualRules.operator("settings.change") },
+  "set-nightly-backup": { decide: setNightlyBackup, ...usualRules.operator("settings.change") },
   "remove-nightly-backup": {
     decide: removeNightlyBackup,
-    level: 2,
     ...usualRules.operator("settings.change"),
   },
-  "begin-nightly-backup": { decide: beginNightlyBackup, level: 2, ...usualRules.voter("administrator") },
-  "end-nightly-backup": { decide: endNightlyBackup, level: 2, ...usualRules.voter("administrator") },
+  "begin-nightly-backup": { decide: beginNightlyBackup, ...usualRules.voter("administrator") },
+  "end-nightly-backup": { decide: endNightlyBackup, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof BackupCommands> = CommandOf<BackupCommands, N>;

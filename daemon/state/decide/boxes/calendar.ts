@@ -14,7 +14,7 @@ export interface CalendarCommands {
 }
 
 export const calendarCommands: CommandTable<CalendarCommands> = {
-  "record-zone": { decide: recordZone, level: 4, ...usualRules.voter("administrator"), repeat: "idempotent" },
+  "record-zone": { decide: recordZone, ...usualRules.voter("administrator"), repeat: "idempotent" },
 };
 
 /** Most decisions read the record, so it stays small. */

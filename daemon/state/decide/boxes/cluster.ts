@@ -133,21 +133,19 @@ export interface ClusterCommands {
 }
 
 export const clusterCommands: CommandTable<ClusterCommands> = {
-  "add-join-token": { decide: addJoinToken, level: 1, ...usualRules.voter("administrator") },
+  "add-join-token": { decide: addJoinToken, ...usualRules.voter("administrator") },
   "end-join-token": {
     decide: endJoinToken,
-    level: 1,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },
-  "join-box": { decide: joinBox, level: 1, ...usualRules.voter("administrator") },
-  "report-box": { decide: reportBox, level: 1, ...usualRules.ownBox("administrator"), repeat: "idempotent" },
-  "promote-box": { decide: promoteBox, level: 1, ...usualRules.voter("administrator") },
-  "demote-box": { decide: demoteBox, level: 1, ...usualRules.voter("administrator") },
-  "remove-box": { decide: removeBox, level: 1, ...usualRules.ownBox("administrator"), repeat: "idempotent" },
+  "join-box": { decide: joinBox, ...usualRules.voter("administrator") },
+  "report-box": { decide: reportBox, ...usualRules.ownBox("administrator"), repeat: "idempotent" },
+  "promote-box": { decide: promoteBox, ...usualRules.voter("administrator") },
+  "demote-box": { decide: demoteBox, ...usualRules.voter("administrator") },
+  "remove-box": { decide: removeBox, ...usualRules.ownBox("administrator"), repeat: "idempotent" },
   "recover-cluster": {
     decide: recoverCluster,
-    level: 1,
     observer: "voter",
     // The box sends this while it starts. It must not stay down because whoever asked has left since.
     permission: "none",
@@ -156,11 +154,10 @@ export const clusterCommands: CommandTable<ClusterCommands> = {
   },
   "pass-over-box": {
     decide: passOverBox,
-    level: 1,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },
-  "raise-level": { decide: raiseLevel, level: 1, ...usualRules.voter("administrator"), repeat: "idempotent" },
+  "raise-level": { decide: raiseLevel, ...usualRules.voter("administrator"), repeat: "idempotent" },
 };
 
 type Command<N extends keyof ClusterCommands> = CommandOf<ClusterCommands, N>;

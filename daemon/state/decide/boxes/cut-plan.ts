@@ -15,7 +15,7 @@ export interface CutPlanCommands {
 }
 
 export const cutPlanCommands: CommandTable<CutPlanCommands> = {
-  "set-cut-plan": { decide: setCutPlan, level: 4, ...usualRules.operator("administrator") },
+  "set-cut-plan": { decide: setCutPlan, ...usualRules.operator("administrator") },
 };
 
 function setCutPlan(command: CommandOf<CutPlanCommands>, view: View): CutPlan | Refusal {

@@ -34,7 +34,6 @@ export interface DeadBoxCommands {
 export const deadBoxCommands: CommandTable<DeadBoxCommands> = {
   "declare-dead": {
     decide: declareDead,
-    level: 1,
     ...usualRules.ownBox("administrator"),
     repeat: "idempotent",
   },

@@ -38,7 +38,7 @@ export interface EstablishmentCommands {
 }
 
 export const establishmentCommands: CommandTable<EstablishmentCommands> = {
-  "set-establishment": { decide: setEstablishment, level: 3, ...usualRules.operator("settings.change") },
+  "set-establishment": { decide: setEstablishment, ...usualRules.operator("settings.change") },
 };
 
 function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View): Establishment | Refusal {

@@ -25,7 +25,7 @@ export interface LostRowCommands {
 }
 
 export const lostRowCommands: CommandTable<LostRowCommands> = {
-  "list-lost-rows": { decide: listLostRows, level: 5, ...usualRules.ownBox("none"), repeat: "idempotent" },
+  "list-lost-rows": { decide: listLostRows, ...usualRules.ownBox("none"), repeat: "idempotent" },
 };
 
 function listLostRows({ box, rows }: CommandOf<LostRowCommands>, view: View): Done | Refusal {

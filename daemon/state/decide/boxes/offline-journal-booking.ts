@@ -26,10 +26,9 @@ export interface DrainCommands {
 }
 
 export const drainCommands: CommandTable<DrainCommands> = {
-  drain: { decide: drainJournal, level: 1, ...usualRules.ownBox("none"), repeat: "idempotent" },
+  drain: { decide: drainJournal, ...usualRules.ownBox("none"), repeat: "idempotent" },
   "record-backup": {
     decide: recordBackup,
-    level: 1,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },

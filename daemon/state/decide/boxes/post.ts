@@ -19,7 +19,6 @@ export interface PostCommands {
 export const postCommands: CommandTable<PostCommands> = {
   "hand-over-post": {
     decide: handOverPost,
-    level: 4,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },

@@ -39,12 +39,12 @@ export interface RolloutCommands {
 }
 
 export const rolloutCommands: CommandTable<RolloutCommands> = {
-  "start-rollout": { decide: addFile, level: 4, ...usualRules.operator("settings.change") },
-  "offer-rollout": { decide: addFile, level: 4, ...usualRules.ownBox("administrator") },
-  "steer-rollout": { decide: steerRollout, level: 4, ...usualRules.operator("settings.change") },
-  "take-update-turn": { decide: takeTurn, level: 4, ...usualRules.ownBox("administrator") },
-  "report-update": { decide: reportUpdate, level: 4, ...usualRules.ownBox("administrator") },
-  "finish-rollout": { decide: finishRollout, level: 4, ...usualRules.voter("administrator") },
+  "start-rollout": { decide: addFile, ...usualRules.operator("settings.change") },
+  "offer-rollout": { decide: addFile, ...usualRules.ownBox("administrator") },
+  "steer-rollout": { decide: steerRollout, ...usualRules.operator("settings.change") },
+  "take-update-turn": { decide: takeTurn, ...usualRules.ownBox("administrator") },
+  "report-update": { decide: reportUpdate, ...usualRules.ownBox("administrator") },
+  "finish-rollout": { decide: finishRollout, ...usualRules.voter("administrator") },
 };
 
 /** More than there are architectures and editions. */

@@ -16,7 +16,7 @@ export interface SecretWithdrawalCommands {
   "end-secret-withdrawal": { input: object; answer: Done };
 }
 
-const rules = { level: 5, ...usualRules.voter("administrator"), repeat: "idempotent" } as const;
+const rules = { ...usualRules.voter("administrator"), repeat: "idempotent" } as const;
 
 export const secretWithdrawalCommands: CommandTable<SecretWithdrawalCommands> = {
   "withdraw-secret": { ...rules, decide: withdrawSecret },

@@ -90,7 +90,6 @@ const concernsOnlySender = ({ isOwn, ofSite, isChoice }: Command<"change-setting
 export const settingsCommands: CommandTable<SettingsCommands> = {
   "change-settings": {
     decide: changeSettings,
-    level: 4,
     observer: (command) => (concernsOnlySender(command) ? "itself" : "administrator"),
     permission: (command) => (concernsOnlySender(command) ? "none" : "settings.change"),
     offline: "never",
@@ -98,11 +97,10 @@ export const settingsCommands: CommandTable<SettingsCommands> = {
   },
   "report-settings": {
     decide: reportSettings,
-    level: 4,
     ...usualRules.ownBox("administrator"),
     repeat: "idempotent",
   },
-  "agree-settings": { decide: agreeSettings, level: 4, ...usualRules.voter("administrator") },
+  "agree-settings": { decide: agreeSettings, ...usualRules.voter("administrator") },
 };
 
 /**

@@ -25,17 +25,16 @@ export interface SystemCommands {
 }
 
 export const systemCommands: CommandTable<SystemCommands> = {
-  "init-box": { decide: initBox, level: 1, ...usualRules.voter("administrator"), repeat: "idempotent" },
+  "init-box": { decide: initBox, ...usualRules.voter("administrator"), repeat: "idempotent" },
   "record-restore": {
     decide: recordRestore,
-    level: 1,
     observer: "voter",
     // Whoever asked for the restore may have no account in the restored state.
     permission: "none",
     offline: "never",
     repeat: "by-id",
   },
-  "decline-first-step": { decide: declineFirstStep, level: 3, ...usualRules.operator("administrator") },
+  "decline-first-step": { decide: declineFirstStep, ...usualRules.operator("administrator") },
 };
 
 type Command<N extends keyof SystemCommands> = CommandOf<SystemCommands, N>;

@@ -14,8 +14,8 @@ export interface CloudCommands {
 }
 
 export const cloudCommands: CommandTable<CloudCommands> = {
-  "set-cloud-access": { decide: setCloudAccess, level: 2, ...usualRules.person("administrator") },
-  "remove-cloud-access": { decide: removeCloudAccess, level: 2, ...usualRules.person("administrator") },
+  "set-cloud-access": { decide: setCloudAccess, ...usualRules.person("administrator") },
+  "remove-cloud-access": { decide: removeCloudAccess, ...usualRules.person("administrator") },
 };
 
 type Command<N extends keyof CloudCommands> = CommandOf<CloudCommands, N>;

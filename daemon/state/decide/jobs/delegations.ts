@@ -32,8 +32,8 @@ export interface DelegationCommands {
 }
 
 export const delegationCommands: CommandTable<DelegationCommands> = {
-  "set-delegation": { decide: setDelegation, level: 2, ...usualRules.person("people.change") },
-  "remove-delegation": { decide: removeDelegation, level: 2, ...usualRules.person("people.change") },
+  "set-delegation": { decide: setDelegation, ...usualRules.person("people.change") },
+  "remove-delegation": { decide: removeDelegation, ...usualRules.person("people.change") },
 };
 
 type Command<N extends keyof DelegationCommands> = CommandOf<DelegationCommands, N>;

@@ -44,7 +44,7 @@ export interface OriginalCommands {
 }
 
 export const originalCommands: CommandTable<OriginalCommands> = {
-  "clear-overrun": { decide: clearOverrun, level: 3, ...usualRules.operator("queues.change") },
+  "clear-overrun": { decide: clearOverrun, ...usualRules.operator("queues.change") },
 };
 
 /** Checks the driver and the raw mode of a queue that is being set. */

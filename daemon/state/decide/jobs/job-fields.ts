@@ -12,7 +12,7 @@ export interface JobFieldCommands {
 }
 
 export const jobFieldCommands: CommandTable<JobFieldCommands> = {
-  "set-job-fields": { decide: setJobFields, level: 2, ...usualRules.operator("administrator") },
+  "set-job-fields": { decide: setJobFields, ...usualRules.operator("administrator") },
 };
 
 function setJobFields(

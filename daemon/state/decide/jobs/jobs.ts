@@ -98,7 +98,6 @@ export interface JobCommands {
 export const jobCommands: CommandTable<JobCommands> = {
   "accept-job": {
     decide: acceptJob,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-if-job-here",
@@ -106,7 +105,6 @@ export const jobCommands: CommandTable<JobCommands> = {
   },
   "describe-document": {
     decide: describeDocument,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-if-job-here",
@@ -114,7 +112,6 @@ export const jobCommands: CommandTable<JobCommands> = {
   },
   "change-job": {
     decide: changeAndAuditJob,
-    level: 1,
     observer: "nothing",
     permission: "jobs.change",
     offline: "journal-if-job-here",
@@ -122,25 +119,23 @@ export const jobCommands: CommandTable<JobCommands> = {
   },
   "claim-job": {
     decide: claimJob,
-    level: 1,
     observer: "nothing",
     permission: "administrator",
     offline: "journal-if-job-here",
     repeat: "by-id",
   },
-  "assign-job": { decide: assignJob, level: 1, ...usualRules.operator("jobs.change") },
-  "move-job": { decide: moveJob, level: 1, ...usualRules.operator("jobs.change") },
+  "assign-job": { decide: assignJob, ...usualRules.operator("jobs.change") },
+  "move-job": { decide: moveJob, ...usualRules.operator("jobs.change") },
   "cancel-job": {
     decide: cancelJob,
-    level: 1,
     observer: "nothing",
     permission: "jobs.change",
     offline: "journal-if-job-here",
     repeat: "by-id",
   },
-  "warn-expiry": { decide: warnExpiry, level: 2, ...usualRules.anyBox("none") },
-  "delete-later": { decide: deleteLater, level: 2, ...usualRules.anyBox("administrator") },
-  "keep-copy": { decide: keepCopy, level: 1, ...usualRules.anyBox("administrator") },
+  "warn-expiry": { decide: warnExpiry, ...usualRules.anyBox("none") },
+  "delete-later": { decide: deleteLater, ...usualRules.anyBox("administrator") },
+  "keep-copy": { decide: keepCopy, ...usualRules.anyBox("administrator") },
 };
 
 type Command<N extends keyof JobCommands> = CommandOf<JobCommands, N>;

@@ -37,7 +37,6 @@ export interface LatePageCommands {
 export const latePageCommands: CommandTable<LatePageCommands> = {
   "settle-late-pages": {
     decide: settleLatePages,
-    level: 3,
     ...usualRules.anyBox("none"),
     repeat: "idempotent",
   },

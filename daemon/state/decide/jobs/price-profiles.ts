@@ -30,8 +30,8 @@ export interface PriceCommands {
 }
 
 export const priceCommands: CommandTable<PriceCommands> = {
-  "set-price": { decide: setPrice, level: 1, ...usualRules.operator("local.change") },
-  "remove-price": { decide: removePrice, level: 1, ...usualRules.operator("local.change") },
+  "set-price": { decide: setPrice, ...usualRules.operator("local.change") },
+  "remove-price": { decide: removePrice, ...usualRules.operator("local.change") },
 };
 
 type Command<N extends keyof PriceCommands> = CommandOf<PriceCommands, N>;

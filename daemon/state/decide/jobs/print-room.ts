@@ -74,11 +74,11 @@ export interface PrintRoomCommands {
 }
 
 export const printRoomCommands: CommandTable<PrintRoomCommands> = {
-  "set-print-room": { decide: setPrintRoom, level: 2, ...usualRules.operator("prices.change") },
-  "place-order": { decide: placeOrder, level: 2, ...usualRules.person("administrator") },
-  "quote-order": { decide: quoteOrder, level: 2, ...usualRules.operator("jobs.change") },
-  "answer-order": { decide: answerOrder, level: 2, ...usualRules.person("administrator") },
-  "finish-order": { decide: finishOrder, level: 2, ...usualRules.operator("jobs.change") },
+  "set-print-room": { decide: setPrintRoom, ...usualRules.operator("prices.change") },
+  "place-order": { decide: placeOrder, ...usualRules.person("administrator") },
+  "quote-order": { decide: quoteOrder, ...usualRules.operator("jobs.change") },
+  "answer-order": { decide: answerOrder, ...usualRules.person("administrator") },
+  "finish-order": { decide: finishOrder, ...usualRules.operator("jobs.change") },
 };
 
 type Command<N extends keyof PrintRoomCommands> = CommandOf<PrintRoomCommands, N>;

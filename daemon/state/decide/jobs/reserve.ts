@@ -82,7 +82,6 @@ export interface ReleaseCommands {
 export const releaseCommands: CommandTable<ReleaseCommands> = {
   "record-refusal": {
     decide: recordRefusal,
-    level: 2,
     observer: "nothing",
     permission: "none",
     offline: "journal",
@@ -90,7 +89,6 @@ export const releaseCommands: CommandTable<ReleaseCommands> = {
   },
   reserve: {
     decide: reserveJob,
-    level: 1,
     observer: "nothing",
     permission: "jobs.release",
     offline: "journal-amounts",
@@ -98,7 +96,6 @@ export const releaseCommands: CommandTable<ReleaseCommands> = {
   },
   "begin-print": {
     decide: beginPrint,
-    level: 5,
     observer: "nothing",
     permission: "none",
     offline: "journal",

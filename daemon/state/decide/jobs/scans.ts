@@ -34,8 +34,8 @@ export interface ScanCommands {
 }
 
 export const scanCommands: CommandTable<ScanCommands> = {
-  "set-scanning": { decide: setScanning, level: 2, ...usualRules.operator("queues.change") },
-  "set-scan-preferences": { decide: setScanPreferences, level: 3, ...usualRules.person("administrator") },
+  "set-scanning": { decide: setScanning, ...usualRules.operator("queues.change") },
+  "set-scan-preferences": { decide: setScanPreferences, ...usualRules.person("administrator") },
 };
 
 type Command<N extends keyof ScanCommands> = CommandOf<ScanCommands, N>;

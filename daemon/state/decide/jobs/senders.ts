@@ -6,7 +6,7 @@ import { type Job, mayDisown, type Sender, waitingReasons } from "#domain/jobs/j
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { foldSentName, maxTaughtNames, type TaughtName } from "#domain/jobs/taught-name.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { disowningFrom, hasLevel, senderStepsFrom } from "#state/feature-levels.ts";
+import { hasLevel, senderStepsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -24,20 +24,18 @@ export interface SenderCommands {
 }
 
 export const senderCommands: CommandTable<SenderCommands> = {
-  "remove-taught-name": { decide: removeTaughtName, level: 4, ...usualRules.person("jobs.change") },
+  "remove-taught-name": { decide: removeTaughtName, ...usualRules.person("jobs.change") },
   "disown-job": {
     decide: disownJob,
-    level: disowningFrom,
     observer: "nothing",
     permission: "administrator",
     offline: "journal-if-job-here",
     repeat: "by-id",
   },
-  "doubt-taught-name": { decide: doubtTaughtName, level: 4, ...usualRules.anyBox("administrator") },
-  "notice-shared-address": { decide: noticeSharedAddress, level: 4, ...usualRules.anyBox("administrator") },
+  "doubt-taught-name": { decide: doubtTaughtName, ...usualRules.anyBox("administrator") },
+  "notice-shared-address": { decide: noticeSharedAddress, ...usualRules.anyBox("administrator") },
   "correct-shared-address": {
     decide: correctSharedAddress,
-    level: 4,
     ...usualRules.operator("settings.change"),
   },
 };

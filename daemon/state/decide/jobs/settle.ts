@@ -72,7 +72,6 @@ export interface SettlementAnswer {
 export const settlementCommands: CommandTable<SettlementCommands> = {
   settle: {
     decide: settleReservation,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-amounts",
@@ -80,7 +79,6 @@ export const settlementCommands: CommandTable<SettlementCommands> = {
   },
   void: {
     decide: voidReservation,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal-amounts",

@@ -40,13 +40,11 @@ export interface BudgetMemberCommands {
 export const budgetMemberCommands: CommandTable<BudgetMemberCommands> = {
   "set-budget-member": {
     decide: setBudgetMember,
-    level: 3,
     ...usualRules.person("local.change"),
     repeat: "idempotent",
   },
   "merge-activity-member": {
     decide: mergeActivityMember,
-    level: optionalActivitiesFrom,
     ...usualRules.voter("administrator"),
     repeat: "idempotent",
   },

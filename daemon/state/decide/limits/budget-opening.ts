@@ -40,10 +40,10 @@ export interface BudgetOpeningCommands {
   "convert-quota": { input: { owner: BudgetOwner; reason: string }; answer: Budget };
 }
 
-const rules = { level: 3, ...usualRules.operator("administrator") };
+const rules = usualRules.operator("administrator");
 
 export const budgetOpeningCommands: CommandTable<BudgetOpeningCommands> = {
-  "open-budgets": { decide: openBudgets, level: 5, ...usualRules.operator("local.change") },
+  "open-budgets": { decide: openBudgets, ...usualRules.operator("local.change") },
   "open-budget": { decide: openBudget, ...rules },
   "convert-quota": { decide: convertQuota, ...rules, permission: "local.change" },
 };

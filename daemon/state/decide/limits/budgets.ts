@@ -63,10 +63,9 @@ export interface BudgetCommands {
 }
 
 export const budgetCommands: CommandTable<BudgetCommands> = {
-  "set-budget": { decide: setBudget, level: 3, ...usualRules.operator("local.change") },
+  "set-budget": { decide: setBudget, ...usualRules.operator("local.change") },
   "allocate-budget": {
     decide: allocateBudget,
-    level: 3,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -74,13 +73,11 @@ export const budgetCommands: CommandTable<BudgetCommands> = {
   },
   "refill-budget": {
     decide: refillBudget,
-    level: 3,
     ...usualRules.operator("administrator"),
     repeat: "idempotent",
   },
   "remove-budget": {
     decide: (command, view) => removeBudget(view, command, command.owner) ?? done,
-    level: 3,
     observer: "administrator",
     permission: "local.change",
     offline: "never",

@@ -28,7 +28,7 @@ export interface PayerCommands {
 }
 
 export const payerCommands: CommandTable<PayerCommands> = {
-  "set-payer": { decide: setPayer, level: 3, ...usualRules.operator("local.change") },
+  "set-payer": { decide: setPayer, ...usualRules.operator("local.change") },
 };
 
 function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: OwnedPayerSetting } | Refusal {

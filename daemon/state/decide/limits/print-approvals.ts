@@ -58,7 +58,6 @@ export interface PrintApprovalCommands {
 export const printApprovalCommands: CommandTable<PrintApprovalCommands> = {
   "request-print-approval": {
     decide: requestPrintApproval,
-    level: 3,
     observer: "nothing",
     permission: "jobs.release",
     offline: "journal",
@@ -66,7 +65,6 @@ export const printApprovalCommands: CommandTable<PrintApprovalCommands> = {
   },
   "answer-print-approval": {
     decide: answerPrintApproval,
-    level: 3,
     ...usualRules.person("administrator"),
     permission: ({ user }) => (user ? "administrator" : "local.change"),
   },

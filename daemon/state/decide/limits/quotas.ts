@@ -52,8 +52,8 @@ export interface QuotaCommands {
 }
 
 export const quotaCommands: CommandTable<QuotaCommands> = {
-  "set-quota": { decide: setQuota, level: 2, ...usualRules.operator("local.change") },
-  "reset-quota": { decide: resetQuota, level: 2, ...usualRules.operator("local.change") },
+  "set-quota": { decide: setQuota, ...usualRules.operator("local.change") },
+  "reset-quota": { decide: resetQuota, ...usualRules.operator("local.change") },
 };
 
 type Command<N extends keyof QuotaCommands> = CommandOf<QuotaCommands, N>;

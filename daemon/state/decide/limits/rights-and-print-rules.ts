@@ -43,7 +43,7 @@ export interface RuleCommands {
 }
 
 export const ruleCommands: CommandTable<RuleCommands> = {
-  "set-rules": { decide: setRules, level: 2, ...usualRules.operator("local.change") },
+  "set-rules": { decide: setRules, ...usualRules.operator("local.change") },
 };
 
 function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): RuleBook | Refusal {

@@ -48,10 +48,9 @@ export interface RightCommands {
 }
 
 export const rightCommands: CommandTable<RightCommands> = {
-  "set-right": { decide: setRight, level: 2, ...usualRules.operator("local.change") },
+  "set-right": { decide: setRight, ...usualRules.operator("local.change") },
   "set-right-at-printers": {
     decide: (command, view) => changeRow(command, view, "printers", command.printers),
-    level: 3,
     observer: "administrator",
     permission: "local.change",
     offline: "never",

@@ -15,7 +15,7 @@ export interface BookCorrectionCommands {
 }
 
 export const bookCorrectionCommands: CommandTable<BookCorrectionCommands> = {
-  "correct-books": { decide: correctBooks, level: 3, ...usualRules.operator("administrator") },
+  "correct-books": { decide: correctBooks, ...usualRules.operator("administrator") },
 };
 
 function correctBooks(

@@ -17,7 +17,7 @@ export interface BookkeepingCommands {
 }
 
 export const bookkeepingCommands: CommandTable<BookkeepingCommands> = {
-  "set-bookkeeping": { decide: setBookkeeping, level: 4, ...usualRules.operator("administrator") },
+  "set-bookkeeping": { decide: setBookkeeping, ...usualRules.operator("administrator") },
 };
 
 /** The audit row holds the whole settings, because closed months keep those of their time. */

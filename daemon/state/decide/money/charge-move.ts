@@ -78,7 +78,6 @@ export interface ChargeMoveCommands {
 export const chargeMoveCommands: CommandTable<ChargeMoveCommands> = {
   "move-charge": {
     decide: moveCharge,
-    level: 3,
     observer: "administrator",
     permission: "money.refund",
     offline: "never",

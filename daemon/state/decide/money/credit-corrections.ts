@@ -37,7 +37,7 @@ export interface CreditCorrectionCommands {
 }
 
 export const creditCorrectionCommands: CommandTable<CreditCorrectionCommands> = {
-  "correct-credit": { decide: correctCredit, level: 4, ...usualRules.operator("administrator") },
+  "correct-credit": { decide: correctCredit, ...usualRules.operator("administrator") },
 };
 
 type Command = CommandOf<CreditCorrectionCommands>;

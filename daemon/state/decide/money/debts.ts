@@ -23,7 +23,6 @@ export interface DebtCommands {
 export const debtCommands: CommandTable<DebtCommands> = {
   "settle-debt": {
     decide: settleDebt,
-    level: 3,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",

@@ -19,8 +19,8 @@ export interface GrantPlanCommands {
 }
 
 export const grantPlanCommands: CommandTable<GrantPlanCommands> = {
-  "book-grants": { decide: bookGrants, level: 2, ...usualRules.voter("none") },
-  "set-grant-plan": { decide: setGrantPlan, level: 2, ...usualRules.operator("local.change") },
+  "book-grants": { decide: bookGrants, ...usualRules.voter("none") },
+  "set-grant-plan": { decide: setGrantPlan, ...usualRules.operator("local.change") },
 };
 
 type Command<N extends keyof GrantPlanCommands> = CommandOf<GrantPlanCommands, N>;

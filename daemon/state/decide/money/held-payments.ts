@@ -23,13 +23,12 @@ export interface HeldPaymentCommands {
 export const heldPaymentCommands: CommandTable<HeldPaymentCommands> = {
   "book-held-payment": {
     decide: bookHeldPayment,
-    level: 3,
     observer: "administrator",
     permission: "administrator",
     offline: "never",
     repeat: (command, row) => row.kind === "adjustment" && row.reason === command.reason,
   },
-  "dismiss-held-payment": { decide: dismissHeldPayment, level: 3, ...usualRules.operator("administrator") },
+  "dismiss-held-payment": { decide: dismissHeldPayment, ...usualRules.operator("administrator") },
 };
 
 type Command<N extends keyof HeldPaymentCommands> = CommandOf<HeldPaymentCommands, N>;

@@ -35,11 +35,10 @@ type Command<N extends keyof MonthClosingCommands> = CommandOf<MonthClosingComma
 export const monthClosingCommands: CommandTable<MonthClosingCommands> = {
   "close-month": {
     decide: closeMonth,
-    level: 3,
     ...usualRules.operator("administrator"),
     repeat: "idempotent",
   },
-  "list-month-budgets": { decide: listMonthBudgets, level: 3, ...usualRules.operator("administrator") },
+  "list-month-budgets": { decide: listMonthBudgets, ...usualRules.operator("administrator") },
 };
 
 /** Every later month must follow the first, so a mistyped year would leave hundreds to close. */

@@ -26,7 +26,6 @@ export interface PayOutCommands {
 export const payOutCommands: CommandTable<PayOutCommands> = {
   "pay-out": {
     decide: payOut,
-    level: 2,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -34,13 +33,12 @@ export const payOutCommands: CommandTable<PayOutCommands> = {
   },
   transfer: {
     decide: transfer,
-    level: 2,
     observer: "person",
     permission: "administrator",
     offline: "never",
     repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
   },
-  "set-transfers": { decide: setTransfers, level: 2, ...usualRules.operator("administrator") },
+  "set-transfers": { decide: setTransfers, ...usualRules.operator("administrator") },
 };
 
 type Command<N extends keyof PayOutCommands> = CommandOf<PayOutCommands, N>;

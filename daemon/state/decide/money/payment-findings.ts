@@ -38,15 +38,13 @@ export interface PaymentFindingCommands {
 }
 
 export const paymentFindingCommands: CommandTable<PaymentFindingCommands> = {
-  "record-payment-finding": { decide: recordPaymentFinding, level: 3, ...usualRules.voter("administrator") },
+  "record-payment-finding": { decide: recordPaymentFinding, ...usualRules.voter("administrator") },
   "withdraw-payment-finding": {
     decide: withdrawPaymentFinding,
-    level: 3,
     ...usualRules.voter("administrator"),
   },
   "settle-payment-finding": {
     decide: settlePaymentFinding,
-    level: 3,
     ...usualRules.operator("administrator"),
   },
 };

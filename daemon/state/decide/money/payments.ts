@@ -84,18 +84,16 @@ export interface PaymentCommands {
 }
 
 export const paymentCommands: CommandTable<PaymentCommands> = {
-  "set-payment-contract": { decide: setPaymentContract, level: 2, ...usualRules.operator("administrator") },
+  "set-payment-contract": { decide: setPaymentContract, ...usualRules.operator("administrator") },
   "remove-payment-contract": {
     decide: removePaymentContract,
-    level: 2,
     ...usualRules.operator("administrator"),
   },
   // Only a voter talks to the payment provider and verifies its responses.
-  "begin-payment": { decide: beginPayment, level: 2, ...usualRules.voter("administrator") },
-  "change-payment": { decide: changePayment, level: 2, ...usualRules.voter("administrator") },
+  "begin-payment": { decide: beginPayment, ...usualRules.voter("administrator") },
+  "change-payment": { decide: changePayment, ...usualRules.voter("administrator") },
   "credit-payment": {
     decide: creditPayment,
-    level: 2,
     observer: "voter",
     permission: "administrator",
     offline: "never",
@@ -103,7 +101,6 @@ export const paymentCommands: CommandTable<PaymentCommands> = {
   },
   "reverse-payment": {
     decide: reversePayment,
-    level: 2,
     observer: "administrator",
     permission: "administrator",
     offline: "never",

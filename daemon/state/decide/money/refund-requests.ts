@@ -42,8 +42,8 @@ export interface RefundRequestCommands {
 }
 
 export const refundRequestCommands: CommandTable<RefundRequestCommands> = {
-  "request-refund": { decide: requestRefund, level: 2, ...usualRules.person("administrator") },
-  "decide-refund": { decide: decideRefund, level: 2, ...usualRules.operator("money.refund") },
+  "request-refund": { decide: requestRefund, ...usualRules.person("administrator") },
+  "decide-refund": { decide: decideRefund, ...usualRules.operator("money.refund") },
 };
 
 type Command<N extends keyof RefundRequestCommands> = CommandOf<RefundRequestCommands, N>;

@@ -89,13 +89,12 @@ export interface RefundCommands {
 export const refundCommands: CommandTable<RefundCommands> = {
   refund: {
     decide: refundCharge,
-    level: 1,
     observer: "administrator",
     permission: "money.refund",
     offline: "never",
     repeat: isSameRefund,
   },
-  "approve-charge": { decide: approveCharge, level: 1, ...usualRules.operator("jobs.change") },
+  "approve-charge": { decide: approveCharge, ...usualRules.operator("jobs.change") },
 };
 
 type Command<N extends keyof RefundCommands> = CommandOf<RefundCommands, N>;

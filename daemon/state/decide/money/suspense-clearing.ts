@@ -38,7 +38,7 @@ export interface SuspenseCommands {
 }
 
 export const suspenseCommands: CommandTable<SuspenseCommands> = {
-  "clear-suspense": { decide: clearSuspense, level: 4, ...usualRules.operator("administrator") },
+  "clear-suspense": { decide: clearSuspense, ...usualRules.operator("administrator") },
 };
 
 type Command = CommandOf<SuspenseCommands>;

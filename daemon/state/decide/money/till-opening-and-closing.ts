@@ -58,7 +58,6 @@ export interface TillCountCommands {
 export const tillCountCommands: CommandTable<TillCountCommands> = {
   "open-till": {
     decide: openTill,
-    level: 2,
     // A box can only act on the tills that an administrator gave it.
     observer: "nothing",
     permission: "money.add",
@@ -67,7 +66,6 @@ export const tillCountCommands: CommandTable<TillCountCommands> = {
   },
   "empty-till": {
     decide: actAtOpenTill,
-    level: 2,
     observer: "nothing",
     permission: "money.add",
     offline: "journal",
@@ -75,16 +73,14 @@ export const tillCountCommands: CommandTable<TillCountCommands> = {
   },
   "close-till": {
     decide: actAtOpenTill,
-    level: 2,
     observer: "nothing",
     permission: "money.add",
     offline: "journal",
     repeat: "by-id",
   },
-  "close-till-periods": { decide: closeTillPeriods, level: 2, ...usualRules.anyBox("none") },
+  "close-till-periods": { decide: closeTillPeriods, ...usualRules.anyBox("none") },
   "report-unclaimed": {
     decide: reportUnclaimed,
-    level: 2,
     observer: "nothing",
     permission: "none",
     offline: "journal",

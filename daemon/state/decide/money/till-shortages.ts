@@ -17,7 +17,6 @@ export interface TillShortageCommands {
 export const tillShortageCommands: CommandTable<TillShortageCommands> = {
   "explain-till-shortage": {
     decide: explainShortage,
-    level: 3,
     ...usualRules.operator("money.correct"),
     repeat: "idempotent",
   },

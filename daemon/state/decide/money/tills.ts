@@ -65,11 +65,10 @@ export interface TillCommands {
 }
 
 export const tillCommands: CommandTable<TillCommands> = {
-  "set-till": { decide: setTill, level: 2, ...usualRules.operator("local.change") },
-  "remove-till": { decide: removeTill, level: 2, ...usualRules.operator("local.change") },
+  "set-till": { decide: setTill, ...usualRules.operator("local.change") },
+  "remove-till": { decide: removeTill, ...usualRules.operator("local.change") },
   "hand-out-receipt": {
     decide: handOutReceipt,
-    level: 2,
     observer: "nothing",
     permission: "money.add",
     offline: "journal",
@@ -77,7 +76,6 @@ export const tillCommands: CommandTable<TillCommands> = {
   },
   "take-back": {
     decide: takeBackPayment,
-    level: 2,
     observer: "administrator",
     permission: "money.add",
     offline: "never",
@@ -85,7 +83,6 @@ export const tillCommands: CommandTable<TillCommands> = {
   },
   "pay-out-cash": {
     decide: payOutCash,
-    level: 2,
     observer: "administrator",
     permission: "money.refund",
     offline: "never",

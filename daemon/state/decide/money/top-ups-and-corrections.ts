@@ -81,7 +81,6 @@ export interface PayingTill {
 export const creditCommands: CommandTable<CreditCommands> = {
   "top-up": {
     decide: topUp,
-    level: 1,
     // At a till, the limit that an administrator set for it applies.
     observer: ({ till }) => (till === undefined ? "administrator" : "nothing"),
     permission: "money.add",
@@ -90,7 +89,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
   },
   adjust: {
     decide: adjust,
-    level: 1,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -98,7 +96,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
   },
   "take-back-top-up": {
     decide: takeBackTopUp,
-    level: 3,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -106,7 +103,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
   },
   "carry-over": {
     decide: carryOver,
-    level: 3,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -114,7 +110,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
   },
   "grant-credit": {
     decide: grantCredit,
-    level: 2,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",
@@ -122,7 +117,6 @@ export const creditCommands: CommandTable<CreditCommands> = {
   },
   "take-back-grant": {
     decide: takeBackGrant,
-    level: 2,
     observer: "administrator",
     permission: "money.correct",
     offline: "never",

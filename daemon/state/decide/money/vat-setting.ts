@@ -15,7 +15,7 @@ export interface VatCommands {
 }
 
 export const vatCommands: CommandTable<VatCommands> = {
-  "set-vat": { decide: setVat, level: 2, ...usualRules.operator("administrator") },
+  "set-vat": { decide: setVat, ...usualRules.operator("administrator") },
 };
 
 /** Sets the rate of VAT, and whether it is due with prints or with payments. */

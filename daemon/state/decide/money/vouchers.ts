@@ -56,11 +56,10 @@ export interface VoucherCommands {
 }
 
 export const voucherCommands: CommandTable<VoucherCommands> = {
-  "add-vouchers": { decide: addVouchers, level: 2, ...usualRules.operator("local.change") },
-  "end-vouchers": { decide: endVouchers, level: 2, ...usualRules.operator("local.change") },
+  "add-vouchers": { decide: addVouchers, ...usualRules.operator("local.change") },
+  "end-vouchers": { decide: endVouchers, ...usualRules.operator("local.change") },
   "redeem-voucher": {
     decide: redeemVoucher,
-    level: 2,
     observer: "person",
     permission: "money.add",
     offline: "never",
@@ -68,7 +67,6 @@ export const voucherCommands: CommandTable<VoucherCommands> = {
   },
   "give-voucher": {
     decide: giveVoucher,
-    level: 2,
     observer: "person",
     permission: "administrator",
     offline: "never-recall-credit",

@@ -113,20 +113,19 @@ export interface SyncAnswer {
 export const directoryCommands: CommandTable<DirectoryCommands> = {
   "set-source": {
     decide: setSource,
-    level: 2,
     observer: "administrator",
     // A list needs a lesser permission than a directory, because it verifies no passwords.
     permission: ({ source }) => (source.kind === "list" ? "people.import" : "settings.change"),
     offline: "never",
     repeat: "by-id",
   },
-  "remove-source": { decide: removeSource, level: 2, ...usualRules.operator("settings.change") },
+  "remove-source": { decide: removeSource, ...usualRules.operator("settings.change") },
   // Any voter can run a directory sync.
-  "begin-run": { decide: beginRun, level: 2, ...usualRules.voter("people.import") },
-  "continue-run": { decide: continueRun, level: 3, ...usualRules.voter("people.import") },
-  "end-run": { decide: endRun, level: 2, ...usualRules.voter("people.import") },
-  "sync-person": { decide: syncPerson, level: 2, ...usualRules.voter("people.import") },
-  "leave-source": { decide: leaveSource, level: 2, ...usualRules.voter("people.import") },
+  "begin-run": { decide: beginRun, ...usualRules.voter("people.import") },
+  "continue-run": { decide: continueRun, ...usualRules.voter("people.import") },
+  "end-run": { decide: endRun, ...usualRules.voter("people.import") },
+  "sync-person": { decide: syncPerson, ...usualRules.voter("people.import") },
+  "leave-source": { decide: leaveSource, ...usualRules.voter("people.import") },
 };
 
 type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;

@@ -27,7 +27,7 @@ export interface LeaverCommands {
 }
 
 export const leaverCommands: CommandTable<LeaverCommands> = {
-  "remove-user": { decide: removeUser, level: 2, ...usualRules.voter("administrator") },
+  "remove-user": { decide: removeUser, ...usualRules.voter("administrator") },
 };
 
 const removalActionId = (user: UserId): CommandId => `removed.${user}` as CommandId;

@@ -93,18 +93,17 @@ type ChangeableField =
   | "moreTime";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
-  "claim-box": { decide: claimBox, level: 1, ...usualRules.voter("none") },
-  "add-user": { decide: addUser, level: 1, ...usualRules.operator("people.change") },
+  "claim-box": { decide: claimBox, ...usualRules.voter("none") },
+  "add-user": { decide: addUser, ...usualRules.operator("people.change") },
   "change-user": {
     decide: changeUser,
-    level: 1,
     observer: ({ change }) =>
       Object.keys(change).every((field) => selfServiceFields.has(field)) ? "person" : "administrator",
     permission: permissionForChange,
     offline: "never",
     repeat: "by-id",
   },
-  "close-user": { decide: closeUser, level: 1, ...usualRules.operator("people.change") },
+  "close-user": { decide: closeUser, ...usualRules.operator("people.change") },
 };
 
 type Command<N extends keyof PeopleCommands> = CommandOf<PeopleCommands, N>;

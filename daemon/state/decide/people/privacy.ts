@@ -43,10 +43,9 @@ export interface PrivacyCommands {
 }
 
 export const privacyCommands: CommandTable<PrivacyCommands> = {
-  "set-retention": { decide: setRetention, level: 2, ...usualRules.operator("administrator") },
+  "set-retention": { decide: setRetention, ...usualRules.operator("administrator") },
   "erase-user": {
     decide: eraseUser,
-    level: 2,
     observer: "administrator",
     permission: "people.change",
     offline: "never-recall-credit",

@@ -16,7 +16,7 @@ import {
 import type { PrintCode, User } from "#domain/people/user.ts";
 import { keepsPasswords } from "#domain/people/user-source.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { slipCodeCutoffOf, slipsFrom } from "#state/feature-levels.ts";
+import { slipCodeCutoffOf } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
@@ -54,11 +54,10 @@ export interface SlipCommands {
 export const slipCommands: CommandTable<SlipCommands> = {
   "give-slip": {
     decide: giveSlip,
-    level: slipsFrom,
     ...usualRules.operator("people.change"),
     repeat: "idempotent",
   },
-  "spend-slip-link": { decide: spendSlipLink, level: slipsFrom, ...usualRules.voter("administrator") },
+  "spend-slip-link": { decide: spendSlipLink, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof SlipCommands> = CommandOf<SlipCommands, N>;

@@ -29,7 +29,6 @@ export interface UnitCommands {
 export const unitCommands: CommandTable<UnitCommands> = {
   "set-unit": {
     decide: setUnit,
-    level: 2,
     observer: "administrator",
     // A list or directory closes and reopens its own units, in the name of whoever had it read.
     permission: ({ unit: { kind: _kind, name: _name, source, closed: _closed, ...rest } }) => {
@@ -40,7 +39,7 @@ export const unitCommands: CommandTable<UnitCommands> = {
     offline: "never",
     repeat: "by-id",
   },
-  "remove-unit": { decide: removeUnit, level: 2, ...usualRules.operator("local.change") },
+  "remove-unit": { decide: removeUnit, ...usualRules.operator("local.change") },
 };
 
 type Command<N extends keyof UnitCommands> = CommandOf<UnitCommands, N>;

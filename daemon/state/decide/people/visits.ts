@@ -57,9 +57,9 @@ export interface VisitCommands {
 
 export const visitCommands: CommandTable<VisitCommands> = {
   // Anyone can start a visit at any box, since it gives access to nothing else.
-  "begin-visit": { decide: beginVisit, level: 2, ...usualRules.anyBox("none") },
-  "choose-visit-printer": { decide: chooseVisitPrinter, level: 4, ...usualRules.anyBox("none") },
-  "sell-card": { decide: sellCard, level: 2, ...usualRules.voter("none") },
+  "begin-visit": { decide: beginVisit, ...usualRules.anyBox("none") },
+  "choose-visit-printer": { decide: chooseVisitPrinter, ...usualRules.anyBox("none") },
+  "sell-card": { decide: sellCard, ...usualRules.voter("none") },
 };
 
 type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;

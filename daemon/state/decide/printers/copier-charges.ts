@@ -114,14 +114,13 @@ export interface JudgedCopies {
 export const copyCommands: CommandTable<CopyCommands> = {
   "book-copies": {
     decide: bookCopies,
-    level: 2,
     // A box is trusted about its copiers' counts, as it is about its printers' output.
     observer: "nothing",
     permission: "none",
     offline: "journal-amounts",
     repeat: "by-id",
   },
-  "reserve-copies": { decide: reserveCopies, level: 4, ...usualRules.anyBox("none"), repeat: "idempotent" },
+  "reserve-copies": { decide: reserveCopies, ...usualRules.anyBox("none"), repeat: "idempotent" },
 };
 
 type Command<N extends keyof CopyCommands> = CommandOf<CopyCommands, N>;

@@ -23,7 +23,7 @@ export interface CopierPanelCommands {
 }
 
 export const copierPanelCommands: CommandTable<CopierPanelCommands> = {
-  "set-copier-panel": { decide: setCopierPanel, level: 3, ...usualRules.operator("settings.change") },
+  "set-copier-panel": { decide: setCopierPanel, ...usualRules.operator("settings.change") },
 };
 
 function setCopierPanel(command: CommandOf<CopierPanelCommands>, view: View): Copier | Refusal {

@@ -45,10 +45,10 @@ export interface CopierCommands {
 }
 
 export const copierCommands: CommandTable<CopierCommands> = {
-  "set-copier": { decide: setCopier, level: 2, ...usualRules.operator("equipment.change") },
-  "remove-copier": { decide: removeCopier, level: 2, ...usualRules.operator("equipment.change") },
-  "report-copier": { decide: reportCopier, level: 3, ...usualRules.anyBox("none") },
-  "give-copier-codes": { decide: giveCopierCodes, level: 2, ...usualRules.operator("cards.change") },
+  "set-copier": { decide: setCopier, ...usualRules.operator("equipment.change") },
+  "remove-copier": { decide: removeCopier, ...usualRules.operator("equipment.change") },
+  "report-copier": { decide: reportCopier, ...usualRules.anyBox("none") },
+  "give-copier-codes": { decide: giveCopierCodes, ...usualRules.operator("cards.change") },
 };
 
 type Command<N extends keyof CopierCommands> = CommandOf<CopierCommands, N>;

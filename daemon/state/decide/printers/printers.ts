@@ -67,10 +67,10 @@ export interface PrinterCommands {
 type PageEvidence = Pick<Printer, "evidence" | "countsNothing">;
 
 export const printerCommands: CommandTable<PrinterCommands> = {
-  "set-printer": { decide: setPrinter, level: 1, ...usualRules.operator("printers.change") },
+  "set-printer": { decide: setPrinter, ...usualRules.operator("printers.change") },
   // Any box may send this, because it observes its own printers' counters.
-  "report-printer": { decide: reportPrinter, level: 1, ...usualRules.anyBox("printers.change") },
-  "remove-printer": { decide: removePrinter, level: 1, ...usualRules.operator("printers.change") },
+  "report-printer": { decide: reportPrinter, ...usualRules.anyBox("printers.change") },
+  "remove-printer": { decide: removePrinter, ...usualRules.operator("printers.change") },
 };
 
 type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;

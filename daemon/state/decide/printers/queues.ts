@@ -31,8 +31,8 @@ export interface QueueCommands {
 }
 
 export const queueCommands: CommandTable<QueueCommands> = {
-  "set-queue": { decide: setQueue, level: 1, ...usualRules.operator("equipment.change") },
-  "remove-queue": { decide: removeQueue, level: 1, ...usualRules.operator("equipment.change") },
+  "set-queue": { decide: setQueue, ...usualRules.operator("equipment.change") },
+  "remove-queue": { decide: removeQueue, ...usualRules.operator("equipment.change") },
 };
 
 type Command<N extends keyof QueueCommands> = CommandOf<QueueCommands, N>;

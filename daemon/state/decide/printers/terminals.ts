@@ -28,12 +28,12 @@ export interface TerminalCommands {
 }
 
 export const terminalCommands: CommandTable<TerminalCommands> = {
-  "add-screen": { decide: addScreen, level: 1, ...usualRules.operator("equipment.change") },
-  "remove-screen": { decide: removeScreen, level: 1, ...usualRules.operator("equipment.change") },
+  "add-screen": { decide: addScreen, ...usualRules.operator("equipment.change") },
+  "remove-screen": { decide: removeScreen, ...usualRules.operator("equipment.change") },
   // Any box can send this command, because a box declares its terminals in its own settings.
-  "set-terminal": { decide: setTerminal, level: 1, ...usualRules.anyBox("equipment.change") },
-  "remove-terminal": { decide: removeTerminal, level: 1, ...usualRules.operator("equipment.change") },
-  "set-reader-profile": { decide: setReaderProfile, level: 2, ...usualRules.operator("queues.change") },
+  "set-terminal": { decide: setTerminal, ...usualRules.anyBox("equipment.change") },
+  "remove-terminal": { decide: removeTerminal, ...usualRules.operator("equipment.change") },
+  "set-reader-profile": { decide: setReaderProfile, ...usualRules.operator("queues.change") },
 };
 
 type Command<N extends keyof TerminalCommands> = CommandOf<TerminalCommands, N>;

@@ -17,7 +17,7 @@ export interface AlertCommands {
 }
 
 export const alertCommands: CommandTable<AlertCommands> = {
-  "report-alert": { decide: reportAlert, level: 2, ...usualRules.ownBox("administrator") },
+  "report-alert": { decide: reportAlert, ...usualRules.ownBox("administrator") },
 };
 
 /** Maximum open alerts per device. A printer has about ten supplies. */

@@ -28,7 +28,7 @@ export interface AuditCommands {
 }
 
 export const auditCommands: CommandTable<AuditCommands> = {
-  "record-acts": { decide: recordActs, level: 3, ...usualRules.operator("none") },
+  "record-acts": { decide: recordActs, ...usualRules.operator("none") },
 };
 
 /** More than there are settings, which one request can change together. */

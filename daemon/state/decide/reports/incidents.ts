@@ -23,7 +23,7 @@ export interface IncidentCommands {
 }
 
 export const incidentCommands: CommandTable<IncidentCommands> = {
-  "report-incident": { decide: reportIncident, level: 2, ...usualRules.ownBox("administrator") },
+  "report-incident": { decide: reportIncident, ...usualRules.ownBox("administrator") },
 };
 
 /** One report removes this many ended incidents at most. Later reports remove the others. */

@@ -42,10 +42,10 @@ export interface MailOrderCommands {
 }
 
 export const mailOrderCommands: CommandTable<MailOrderCommands> = {
-  "claim-mail-orders": { decide: claimMailOrders, level: 2, ...usualRules.voter("administrator") },
-  "add-push": { decide: addPush, level: 2, ...usualRules.person("administrator") },
-  "remove-push": { decide: removePush, level: 2, ...usualRules.person("administrator") },
-  "claim-received-mail": { decide: claimReceivedMail, level: 2, ...usualRules.voter("administrator") },
+  "claim-mail-orders": { decide: claimMailOrders, ...usualRules.voter("administrator") },
+  "add-push": { decide: addPush, ...usualRules.person("administrator") },
+  "remove-push": { decide: removePush, ...usualRules.person("administrator") },
+  "claim-received-mail": { decide: claimReceivedMail, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N>;

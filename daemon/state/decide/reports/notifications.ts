@@ -45,11 +45,10 @@ export interface NotificationCommands {
 }
 
 export const notificationCommands: CommandTable<NotificationCommands> = {
-  "set-notices": { decide: setNotices, level: 1, ...usualRules.voter("administrator"), repeat: "idempotent" },
-  "choose-notice": { decide: chooseNotice, level: 1, ...usualRules.person("administrator") },
+  "set-notices": { decide: setNotices, ...usualRules.voter("administrator"), repeat: "idempotent" },
+  "choose-notice": { decide: chooseNotice, ...usualRules.person("administrator") },
   "tell-refusal": {
     decide: notifyRefusal,
-    level: 1,
     observer: "nothing",
     permission: "none",
     offline: "journal",
@@ -57,7 +56,6 @@ export const notificationCommands: CommandTable<NotificationCommands> = {
   },
   "confirm-message": {
     decide: confirmMessage,
-    level: 1,
     observer: "nothing",
     permission: "administrator",
     offline: "journal",

@@ -21,9 +21,9 @@ export interface ReportMailCommands {
 }
 
 export const reportMailCommands: CommandTable<ReportMailCommands> = {
-  "set-report-mail": { decide: setReportMail, level: 2, ...usualRules.operator("local.change") },
-  "remove-report-mail": { decide: removeReportMail, level: 2, ...usualRules.operator("local.change") },
-  "claim-report-mail": { decide: claimReportMail, level: 2, ...usualRules.voter("administrator") },
+  "set-report-mail": { decide: setReportMail, ...usualRules.operator("local.change") },
+  "remove-report-mail": { decide: removeReportMail, ...usualRules.operator("local.change") },
+  "claim-report-mail": { decide: claimReportMail, ...usualRules.voter("administrator") },
 };
 
 type Command<N extends keyof ReportMailCommands> = CommandOf<ReportMailCommands, N>;

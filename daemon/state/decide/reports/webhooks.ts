@@ -47,9 +47,9 @@ export interface WebhookCommands {
 }
 
 export const webhookCommands: CommandTable<WebhookCommands> = {
-  "set-webhook": { decide: setWebhook, level: 2, ...usualRules.operator("administrator") },
-  "remove-webhook": { decide: removeWebhook, level: 2, ...usualRules.operator("administrator") },
-  "report-webhook": { decide: reportWebhook, level: 2, ...usualRules.voter("none") },
+  "set-webhook": { decide: setWebhook, ...usualRules.operator("administrator") },
+  "remove-webhook": { decide: removeWebhook, ...usualRules.operator("administrator") },
+  "report-webhook": { decide: reportWebhook, ...usualRules.voter("none") },
 };
 
 type Command<N extends keyof WebhookCommands> = CommandOf<WebhookCommands, N>;
