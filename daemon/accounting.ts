@@ -34,7 +34,6 @@ import { keys, type OutboxRow, type Records } from "./state/storage/keys.ts";
 import { listTextWrites, parseStored } from "./state/storage/long-records.ts";
 import type { StateReader } from "./state/storage/reader.ts";
 import { type DecideLocally, startRehearsal } from "./state/storage/rehearsal.ts";
-import { hasTables } from "./state/storage/tables.ts";
 
 export interface Accounting {
   /**
@@ -360,7 +359,7 @@ export class BoxAccounting implements Accounting {
       const after = change(before);
       const text = after === undefined ? undefined : JSON.stringify(after);
       if (text === was) return false;
-      const writes = listTextWrites(key, text, found.value, hasTables(this.#reader));
+      const writes = listTextWrites(key, text, found.value);
       const answer = await store.commit({
         compares: [{ key, revision: found.revision }],
         writes: writes.map(([key, value]) => ({ key, value })),

@@ -73,9 +73,8 @@ export const meterDaySql = "json_extract(json, '$.reading.day')";
 
 /**
  * Creates the tables for reports and alerts. Jobs that ended before feature level 2 was activated have no
- * report data. The tables are created outside the numbered schema migrations, because until that level is
- * active a box can be rolled back to an older version. That version does not know these tables, and would
- * reject a ledger with a higher migration number.
+ * report data. The tables are created outside the numbered schema migrations, because a box can be rolled back
+ * to the previous release, which would reject a ledger with a higher migration number.
  */
 export function prepareReports(database: DatabaseSync): void {
   database.exec(`CREATE TABLE IF NOT EXISTS job_report (

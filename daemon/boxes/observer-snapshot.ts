@@ -105,5 +105,5 @@ function markLostSettings(items: Items, layer: SettingsLayer): void {
   if (lost.length === 0) return;
   const marked = Object.fromEntries(lost.map(([name, entry]) => [name, { ...entry, isLost: true }]));
   const text = JSON.stringify({ ...record, entries: { ...record.entries, ...marked } });
-  for (const [part, value] of listTextWrites(key, text, stored, true)) if (value) items.set(part, value);
+  for (const [part, value] of listTextWrites(key, text, stored)) if (value) items.set(part, value);
 }

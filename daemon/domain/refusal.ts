@@ -327,8 +327,7 @@ export const lacksMoney = ({ refused }: Refusal): boolean =>
   refused === "account-limit-reached" || refused === "budget-reached";
 
 /** Whether a command was refused only because the store would not take its transaction. */
-export const isStoreLimitRefusal = ({ refused, with: facts }: Refusal): boolean =>
-  refused === "too-large-to-store" || (refused === "upgrade-under-way" && facts?.["full"] !== undefined);
+export const isStoreLimitRefusal = ({ refused }: Refusal): boolean => refused === "too-large-to-store";
 
 /**
  * Refuses the administrator of a site or department something that also concerns others. There are sentences of

@@ -1,6 +1,5 @@
 // Feature levels for rolling upgrades. A command or a field is not used until every box supports its level.
 // The comment of each `…From` constant says what holds from that level on.
-import { personFields } from "#domain/people/person-fields.ts";
 import { keys, type Meta } from "./storage/keys.ts";
 
 /**
@@ -328,7 +327,7 @@ export const etcdTunnelsFrom = 4;
 export const deviceIdentitiesFrom = 4;
 
 /** Sources and sign-in services give what Windows calls a person. */
-export const windowsNamesFrom = personFields.windowsNames.level;
+export const windowsNamesFrom = 4;
 
 /** A person can have another language than French or English. An older box would write to them in French. */
 export const furtherLanguagesFrom = 4;

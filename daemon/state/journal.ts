@@ -65,7 +65,7 @@ export type JournalFact =
       readonly of: PrintOwner;
     }
   | { readonly kind: "voided"; readonly command: JournaledCommand<"void"> }
-  /** Pages of a copier, reserved and settled at once. From feature level 4 on. */
+  /** Pages of a copier, reserved and settled at once. */
   | {
       readonly kind: "copied";
       readonly command: JournaledCommand<"book-copies">;

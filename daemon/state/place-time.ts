@@ -6,7 +6,6 @@ import { isOpenAt } from "#domain/limits/opening-hours.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { hasLevel, placeTimeFrom } from "./feature-levels.ts";
 import { groupsOf } from "./people/groups.ts";
 import { keys } from "./storage/keys.ts";
 import type { KeyReader } from "./storage/transaction-view.ts";
@@ -15,11 +14,11 @@ export const calendarOf = (view: KeyReader): PlaceCalendar => view.get(keys.cale
 
 /**
  * Returns a site's time zone, or else the place's. Quotas, plans and hours hold the zone in which they were
- * `saved`, which stands for the place's until that is changed. Older boxes know no other.
+ * `saved`, which stands for the place's until that is changed.
  */
 export function zoneOfSite(view: KeyReader, site: string | undefined, saved: string): string {
   const own = site === undefined ? undefined : view.get(keys.unit("site", site))?.zone;
-  if (own !== undefined && hasLevel(view, placeTimeFrom)) return own;
+  if (own !== undefined) return own;
   const { zone = saved, formerZones } = calendarOf(view);
   return formerZones ? zone : saved;
 }

@@ -36,9 +36,6 @@ export interface PlaceDescription {
 /** The part of the description that every text and paper follows. */
 export type PlaceUsage = Pick<PlaceDescription, "region" | "paper" | "chargesNothing">;
 
-export const changesUsage = ({ region, paper, chargesNothing }: PlaceUsage): boolean =>
-  (region ?? paper ?? chargesNothing) !== undefined;
-
 export const kindOf = (place: PlaceDescription | undefined): PlaceKind => place?.kind ?? "school";
 export const vocabularyOf = (place: PlaceDescription | undefined): PlaceKind =>
   place?.vocabulary ?? kindOf(place);

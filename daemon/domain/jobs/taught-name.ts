@@ -16,9 +16,6 @@ export interface TaughtName {
   readonly at: number;
   /** `with-page` once the name has led a job to the wrong person. It then leads to nobody. */
   readonly holds: "always" | "while-alone" | "with-page";
-  /** Read only by boxes of feature level 4. */
-  readonly sessionSince: number;
-  readonly namesakes: number;
 }
 
 export interface TaughtNames {

@@ -31,8 +31,6 @@ interface Print {
 }
 
 interface Condition<Value> {
-  /** Its feature level: an older box would ignore the condition, and apply the rule to every job. */
-  readonly level: number;
   /** Where it cannot be answered. A rule that has the condition is skipped there. */
   readonly unknownTo: readonly RuleUse[];
   readonly audit: ConditionAudit;
@@ -42,20 +40,17 @@ interface Condition<Value> {
 }
 
 const condition = <Value>(
-  level: number,
   unknownTo: readonly RuleUse[],
   audit: ConditionAudit,
   matches: Condition<Value>["matches"],
-): Condition<Value> => ({ level, unknownTo, audit, matches });
+): Condition<Value> => ({ unknownTo, audit, matches });
 
 /** Declares the condition that a figure of the job is over a bound. */
 const over = <Bound extends number>(
-  level: number,
   unknownTo: readonly RuleUse[],
   audit: ConditionAudit,
   measure: (print: Print) => Bound,
 ): Condition<Bound> => ({
-  level,
   unknownTo,
   audit,
   bound: "over",
@@ -64,7 +59,7 @@ const over = <Bound extends number>(
 
 /** Before this job, a quota of the user has less left than the bound. Never true without such a quota. */
 const leftUnder = <Bound extends number>(unit: QuotaUnit, audit: ConditionAudit): Condition<Bound> => ({
-  ...condition(3, ["code-copiers"], audit, (n: Bound, { left }) => left(unit) < n),
+  ...condition(["code-copiers"], audit, (n: Bound, { left }) => left(unit) < n),
   bound: "under",
 });
 
@@ -72,35 +67,32 @@ type Names<Name = string> = readonly Name[];
 
 /** Conditions are tested in this order, so the costly ones come last. */
 export const conditions = {
-  groups: condition(2, [], "name", (names: Names, { job }) => sharesName(names, job.groups)),
-  departments: condition(2, [], "name", (names: Names, { job }) => accepts(names, job.department)),
-  logins: condition(2, [], "hidden", (names: Names, { job }) => accepts(names, job.login)),
-  queues: condition(2, ["copiers"], "name", (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
-  printers: condition(2, [], "printer", (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
-  format: condition(2, ["copiers", "samples"], "word", (type: string, { job }) =>
-    accepts([type], job.format),
-  ),
-  sources: condition(3, ["copiers", "samples"], "word", (ways: Names<JobSource>, { job }) =>
+  groups: condition([], "name", (names: Names, { job }) => sharesName(names, job.groups)),
+  departments: condition([], "name", (names: Names, { job }) => accepts(names, job.department)),
+  logins: condition([], "hidden", (names: Names, { job }) => accepts(names, job.login)),
+  queues: condition(["copiers"], "name", (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
+  printers: condition([], "printer", (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
+  format: condition(["copiers", "samples"], "word", (type: string, { job }) => accepts([type], job.format)),
+  sources: condition(["copiers", "samples"], "word", (ways: Names<JobSource>, { job }) =>
     accepts(ways, job.source),
   ),
-  label: condition(3, ["copiers", "samples"], "word", (label: Label, { job }) => label === labelOf(job)),
-  hours: condition(2, ["code-copiers", "samples"], "hours", (hours: Hours, { time }) =>
+  label: condition(["copiers", "samples"], "word", (label: Label, { job }) => label === labelOf(job)),
+  hours: condition(["code-copiers", "samples"], "hours", (hours: Hours, { time }) =>
     isWithinHours(hours, time),
   ),
   twoSided: condition(
-    2,
     ["copiers", "sample-refusals"],
     "word",
     (is: boolean, { job }) => is === (job.ticket.sides !== "one-sided"),
   ),
-  title: condition(2, ["copiers", "samples"], "text", (like: string, { job }) =>
+  title: condition(["copiers", "samples"], "text", (like: string, { job }) =>
     matchesWildcard(like, job.title),
   ),
-  pagesOver: over(2, ["code-copiers"], "number", ({ quote }) => quote().impressions),
-  colorPagesOver: over(2, ["code-copiers"], "number", ({ quote }) => quote().impressionsColor),
-  costOver: over(2, ["code-copiers"], "money", ({ quote }) => quote().total),
-  color: condition(2, [], "word", (is: boolean, { quote }) => is === quote().impressionsColor > 0),
-  size: condition(2, ["sample-refusals"], "word", (size: SizeClass, { quote }) =>
+  pagesOver: over(["code-copiers"], "number", ({ quote }) => quote().impressions),
+  colorPagesOver: over(["code-copiers"], "number", ({ quote }) => quote().impressionsColor),
+  costOver: over(["code-copiers"], "money", ({ quote }) => quote().total),
+  color: condition([], "word", (is: boolean, { quote }) => is === quote().impressionsColor > 0),
+  size: condition(["sample-refusals"], "word", (size: SizeClass, { quote }) =>
     quote().lines.some((line) => line.size === size && line.impressions > 0),
   ),
   pagesLeftUnder: leftUnder("pages", "number"),
@@ -160,8 +152,6 @@ export type RuleAction =
   | { readonly do: "mail"; readonly to: string };
 
 interface ActionKind {
-  /** The feature level that it needs. */
-  readonly level: number;
   readonly atCopiers: boolean;
   /** The caveat that pages add if such a rule may apply to a person. */
   readonly caveat: Caveat | false;
@@ -170,18 +160,18 @@ interface ActionKind {
 }
 
 export const actions: Readonly<Record<RuleAction["do"], ActionKind>> = {
-  black: { level: 2, atCopiers: true, caveat: "limit", changes: ["color", "colorPagesOver", "costOver"] },
-  "two-sided": { level: 2, atCopiers: false, caveat: false, changes: ["twoSided", "pagesOver", "costOver"] },
-  refuse: { level: 2, atCopiers: true, caveat: "limit", changes: [] },
-  ask: { level: 2, atCopiers: false, caveat: false, changes: [] },
-  approve: { level: 3, atCopiers: true, caveat: false, changes: [] },
-  suggest: { level: 2, atCopiers: false, caveat: false, changes: [] },
-  redirect: { level: 2, atCopiers: false, caveat: "limit", changes: [] },
-  confidential: { level: 2, atCopiers: false, caveat: "limit", changes: ["label"] },
-  activity: { level: 2, atCopiers: true, caveat: "price", changes: quotaNames },
-  price: { level: 2, atCopiers: true, caveat: "price", changes: [] },
-  watermark: { level: 3, atCopiers: false, caveat: false, changes: [] },
-  mail: { level: 2, atCopiers: false, caveat: false, changes: [] },
+  black: { atCopiers: true, caveat: "limit", changes: ["color", "colorPagesOver", "costOver"] },
+  "two-sided": { atCopiers: false, caveat: false, changes: ["twoSided", "pagesOver", "costOver"] },
+  refuse: { atCopiers: true, caveat: "limit", changes: [] },
+  ask: { atCopiers: false, caveat: false, changes: [] },
+  approve: { atCopiers: true, caveat: false, changes: [] },
+  suggest: { atCopiers: false, caveat: false, changes: [] },
+  redirect: { atCopiers: false, caveat: "limit", changes: [] },
+  confidential: { atCopiers: false, caveat: "limit", changes: ["label"] },
+  activity: { atCopiers: true, caveat: "price", changes: quotaNames },
+  price: { atCopiers: true, caveat: "price", changes: [] },
+  watermark: { atCopiers: false, caveat: false, changes: [] },
+  mail: { atCopiers: false, caveat: false, changes: [] },
 };
 
 export interface Rule {
@@ -192,12 +182,6 @@ export interface Rule {
   /** Set if the rule is disabled. */
   readonly off?: true;
 }
-
-export const levelOfRule = ({ when, action }: Rule): number =>
-  Math.max(
-    actions[action.do].level,
-    ...conditionNames.map((name) => (when[name] === undefined ? 0 : conditions[name].level)),
-  );
 
 /** Every release runs all rules, so their number is limited. */
 export const maxRules = 2_000;

@@ -60,13 +60,6 @@ export interface Entitlement {
   readonly calendar?: Calendar;
   /** True if the user's account is closed, in which case all their free credit is taken back. */
   readonly closed: boolean;
-  /** True once all boxes run a version that gives that credit back when the account reopens. */
-  readonly suspends?: boolean;
-  /**
-   * True once all boxes run a version that records the history of a user's regular grants in the account's
-   * `regular` field. Until then, a change to the user's grant plan applies only from the next period.
-   */
-  readonly keepsRecord: boolean;
 }
 
 /**
@@ -75,11 +68,11 @@ export interface Entitlement {
  */
 export function listDueGrantSteps(
   account: GrantedAccount,
-  { plan, closed, suspends = false, keepsRecord, calendar = schoolCalendar }: Entitlement,
+  { plan, closed, calendar = schoolCalendar }: Entitlement,
   now: number,
 ): readonly GrantStep[] {
   if (account.lent || !(plan || account.granted || account.suspended)) return [];
-  if (closed) return listClosingSteps(account, suspends, now);
+  if (closed) return listClosingSteps(account, now);
   const steps = listExpiryAndReturn(account, now);
   if (!plan) return steps;
   const current = steps.at(-1)?.after ?? account;
@@ -87,20 +80,15 @@ export function listDueGrantSteps(
   const today = dateAt(now, zone);
   // The last period is over in its own zone, and the next has yet to begin in the new one.
   if (zone !== (account.regular?.terms.zone ?? zone) && today < (account.nextGrant ?? today)) return steps;
-  if (keepsRecord) return [...steps, ...followPlan(current, termsOf({ ...plan, zone }), today, calendar)];
-  if (today < (account.nextGrant ?? today)) return steps;
-  const period = periodOf(plan, today, calendar);
-  const grant = grantOf(plan, plan.amount, today, calendar);
-  const after = { ...grantMoney(current, grant), nextGrant: period.next };
-  return [...steps, { before: current, after, grants: [grant] }];
+  return [...steps, ...followPlan(current, termsOf({ ...plan, zone }), today, calendar)];
 }
 
-function listClosingSteps(before: Account, suspends: boolean, now: number): readonly GrantStep[] {
+function listClosingSteps(before: Account, now: number): readonly GrantStep[] {
   const after = endGrants(before, () => true);
   if (after === before) return [];
   const unexpired = listTakenFromGrants(before, after).filter((grant) => !isGrantExpired(grant, now));
   const { grants: suspended } = addGrants<GrantedMoney>({}, [...(before.suspended ?? []), ...unexpired]);
-  return [{ before, after: suspends && suspended ? { ...after, suspended } : after }];
+  return [{ before, after: suspended ? { ...after, suspended } : after }];
 }
 
 /** Ends an open account's expired grants, and gives back what its closing took and has not expired since. */

@@ -61,15 +61,10 @@ export function rateOfUnrecordedDebts(rule: VatRule | undefined): number | undef
  * When the VAT rule changes, adds the old rule to the history of earlier rules that the new rule carries. The
  * oldest rule in that history is never dropped, because it applies to credit paid in before the first change.
  */
-export function withEarlierRule(
-  rule: VatRule,
-  before: VatRule | undefined,
-  until: number,
-  recordsDebts = false,
-): VatRule {
+export function withEarlierRule(rule: VatRule, before: VatRule | undefined, until: number): VatRule {
   const { due = "print", permille = 0, earlier = [] } = before ?? {};
   if (due === rule.due && (due === "print" || permille === rule.permille)) return rule;
-  const all = [...earlier, { due, permille, until, ...(recordsDebts ? { recordsDebts } : {}) }];
+  const all = [...earlier, { due, permille, until, recordsDebts: true as const }];
   return { ...rule, earlier: all.length > maxEarlierRules ? all.toSpliced(1, 1) : all };
 }
 

@@ -23,11 +23,6 @@ interface ValueOfKind {
 type FieldKind = keyof ValueOfKind;
 
 interface FieldRules {
-  /**
-   * The field may be written only once the cluster has reached this feature level, so that every box knows it
-   * (`daemon/state/feature-levels.ts`).
-   */
-  readonly level: number;
   /** `person` lets people also change the field themselves, in the portal. Only text fields support this. */
   readonly changedBy: "operator" | "person";
   /** The command-line option that sets this field in `quoin user add` and `quoin user change`. */
@@ -59,7 +54,6 @@ export const personFields = {
   department: {
     kind: "unit",
     maxLength: 200,
-    level: 1,
     changedBy: "operator",
     flag: "department",
     heads: "departement department service classe class division bureau",
@@ -72,7 +66,6 @@ export const personFields = {
   /** A category such as student, staff or visitor. Prices can depend on it. */
   groups: {
     kind: "units",
-    level: 1,
     changedBy: "operator",
     flag: "groups",
     heads: "groupe groupes group groups profil statut categorie",
@@ -82,7 +75,6 @@ export const personFields = {
   email: {
     kind: "email",
     maxLength: 254,
-    level: 1,
     changedBy: "person",
     flag: "email",
     heads: "email mail courriel adresseemail adressemail adresseelectronique emailaddress",
@@ -91,7 +83,6 @@ export const personFields = {
   comment: {
     kind: "paragraph",
     maxLength: 1_000,
-    level: 2,
     changedBy: "operator",
     flag: "comment",
     heads: "commentaire commentaires comment comments remarque remarques notes",
@@ -100,7 +91,6 @@ export const personFields = {
   homeFolder: {
     kind: "line",
     maxLength: 400,
-    level: 2,
     changedBy: "operator",
     flag: "home-folder",
     heads: "dossierpersonnel repertoirepersonnel homefolder homedirectory homedir",
@@ -110,7 +100,6 @@ export const personFields = {
   windowsNames: {
     kind: "line",
     maxLength: 200,
-    level: 4,
     changedBy: "operator",
     flag: "windows-names",
     heads:
@@ -120,7 +109,6 @@ export const personFields = {
   /** Activities, projects or cost centres that the person may print for. `*` allows all of them. */
   activities: {
     kind: "units",
-    level: 2,
     changedBy: "operator",
     flag: "activities",
     heads: "activite activites activity activities projet projets project centredecout costcentre costcenter",
@@ -129,7 +117,6 @@ export const personFields = {
   /** The person is asked for the activity of each job. */
   asksActivity: {
     kind: "switch",
-    level: 2,
     changedBy: "operator",
     flag: "asks-activity",
     heads: "avecgestiondactivites gestiondactivites asksactivity",
@@ -138,7 +125,6 @@ export const personFields = {
   site: {
     kind: "unit",
     maxLength: 200,
-    level: 2,
     changedBy: "operator",
     flag: "site",
     heads: "site campus etablissement school",
@@ -207,13 +193,3 @@ export function emptyValue(name: PersonFieldName): PersonValue<PersonFieldName> 
   if (kind === "units") return [];
   return kind === "switch" ? false : "";
 }
-
-/**
- * The lowest feature level that the cluster must have reached before all the user fields in `profile` may be
- * written.
- */
-export const requiredLevel = (profile: PersonProfile): number =>
-  Math.max(
-    1,
-    ...personFieldNames.map((name) => (profile[name] === undefined ? 1 : personFields[name].level)),
-  );

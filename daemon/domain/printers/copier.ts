@@ -200,10 +200,6 @@ export function pagesHeldBack(copier: Pick<Copier, "trial">, isVisitor = false):
   return sheets > 1 ? sheets * (pagesPerA3Of(copier) ?? 1) - 1 : 0;
 }
 
-/** Says whether a copier's settings need the feature level `copyRunsFrom`. */
-export const usesRunSettings = ({ sitePaysRunOn, trial }: Partial<Copier>): boolean =>
-  sitePaysRunOn === true || trial?.colorLocked !== undefined;
-
 /** Functions that a card can unlock, as far as the copier distinguishes them. */
 export const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
 export type CopierFunction = (typeof copierFunctions)[number];

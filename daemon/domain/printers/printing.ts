@@ -131,8 +131,7 @@ export interface Queue {
   readonly leastStrength: IdentityStrength;
   /**
    * Addresses and networks of computers that authenticate their own users. A user name sent from such a
-   * computer is trusted (identity strength `bound`). Boxes with older software keep this setting stored, but
-   * treat those names as unverified (identity strength `named`).
+   * computer is trusted (identity strength `bound`).
    */
   readonly trustedComputers?: readonly string[];
   /**

@@ -206,23 +206,22 @@ export interface PaymentLine {
   readonly returned: number;
 }
 
-/** The reports that sum jobs, each with the feature level from which every box can build it. */
-const jobReportLevels = {
-  departments: 2,
-  users: 2,
-  printers: 2,
-  activities: 2,
-  groups: 2,
-  formats: 2,
-  sources: 2,
-  comparison: 2,
-  "largest-users": 2,
-  "rarely-used": 2,
-  savings: 2,
-  environment: 2,
-};
-export type JobReportName = keyof typeof jobReportLevels;
-export const jobReports = Object.keys(jobReportLevels) as JobReportName[];
+/** The reports that sum jobs. */
+export const jobReports = [
+  "departments",
+  "users",
+  "printers",
+  "activities",
+  "groups",
+  "formats",
+  "sources",
+  "comparison",
+  "largest-users",
+  "rarely-used",
+  "savings",
+  "environment",
+] as const;
+export type JobReportName = (typeof jobReports)[number];
 /** The reports about printers and boxes. They contain no personal data. */
 export const deviceReports = ["operations", "alerts", "meters"] as const;
 export type DeviceReportName = (typeof deviceReports)[number];
@@ -238,16 +237,7 @@ export type ReportName = (typeof reportNames)[number];
 
 /** The reports that can be mailed. Statements are excluded because they need a user to be chosen. */
 export type MailedReport = Exclude<ReportName, "statement">;
-export const mailLevels: Record<MailedReport, number> = {
-  ...jobReportLevels,
-  transactions: 2,
-  operations: 2,
-  alerts: 2,
-  meters: 3,
-  costs: 3,
-  takings: 4,
-};
-export const mailedReports = Object.keys(mailLevels) as MailedReport[];
+export const mailedReports = reportNames.filter((name): name is MailedReport => name !== "statement");
 
 /** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName =>

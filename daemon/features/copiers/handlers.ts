@@ -2,12 +2,11 @@
 
 import { defined } from "#domain/defined.ts";
 import type { CopierName } from "#domain/ids.ts";
-import { type Copier, usesRunSettings } from "#domain/printers/copier.ts";
+import type { Copier } from "#domain/printers/copier.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findTerminalBox } from "#settings/terminal-boxes.ts";
-import { copyRunsFrom } from "#state/feature-levels.ts";
 import { say } from "#words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
@@ -48,8 +47,6 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
     const isMoved = isRefusal(before) || (before.terminal !== change.terminal && !before.panel);
     const box = isMoved && change.terminal ? findTerminalBox(context, change.terminal) : undefined;
     const copier = { name: params.copier, ...defined({ box }), ...change, ...defined({ profile }) } as Copier;
-    if (usesRunSettings(copier) && context.accounting.query({ name: "level" }) < copyRunsFrom)
-      return refuse("upgrade-under-way");
     const saved = await context.accounting.execute({
       name: "set-copier",
       by,

@@ -2,12 +2,11 @@
 // it, and saves the result.
 
 import type { Actor } from "#domain/money/ledger.ts";
-import { type Copier, usesRunSettings } from "#domain/printers/copier.ts";
+import type { Copier } from "#domain/printers/copier.ts";
 import { toOwnHost } from "#domain/printers/metered-device.ts";
 import { deviceOf } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { checkOwn } from "#http/operator-scope.ts";
-import { copyRunsFrom, fullCopierTrialFrom } from "#state/feature-levels.ts";
 import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";
 import type { CopierPoint } from "./copier-controller.ts";
 import type { CopiersContext } from "./service.ts";
@@ -29,10 +28,7 @@ export async function runTrial(
   const shared = checkOwn(core, { kind: "copier", name: copier.name });
   if (shared) return shared;
   const title = copier.title ?? copier.name;
-  if (part !== "counted" && part !== "stopped") {
-    if (core.accounting.query({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
-    if (!copier.trial) return refuse("copier-trial-first");
-  }
+  if (part !== "counted" && part !== "stopped" && !copier.trial) return refuse("copier-trial-first");
   // Announced first, because the printer's own counter may be read while the copies are made.
   const printer = copier.printer && core.accounting.query({ name: "printer", printer: copier.printer });
   const device = printer ? deviceOf(printer) : copier.address.toLowerCase();
@@ -59,8 +55,6 @@ export async function runTrial(
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
   const mergedTrial = mergeTrialPart(copier.trial, part, trial);
-  if (usesRunSettings({ trial: mergedTrial }) && core.accounting.query({ name: "level" }) < copyRunsFrom)
-    return refuse("upgrade-under-way");
   return core.accounting.execute({
     name: "set-copier",
     by,

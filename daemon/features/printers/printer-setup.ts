@@ -5,13 +5,13 @@ import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Printer, SnmpReader } from "#domain/printers/printing.ts";
-import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { toClusterUri } from "#printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts";
 import { isFault } from "#runtime/faults.ts";
-import { levelOfSettings, toStoredSettings } from "#state/fields/printer-settings.ts";
+import { toStoredSettings } from "#state/fields/printer-settings.ts";
 import { type Language, say } from "#words/index.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reasonSentence } from "#words/reasons.ts";
@@ -56,9 +56,6 @@ export async function savePrinter(
     ...defined({ groups, accounting }),
     ...(await describeAnsweringDevice(context, saved, uri)),
   };
-  // An older box that leads would drop the settings that it does not know, instead of refusing them.
-  if (context.accounting.query({ name: "level" }) < levelOfSettings(changed))
-    return refuse("upgrade-under-way");
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
   return context.accounting.execute(snmp ? { ...set, snmp } : set);
 }

@@ -1,11 +1,10 @@
 // Shows and changes the establishment, together with the settings that follow from its description.
 import type { Actor } from "#domain/access/actor.ts";
-import { changesUsage, kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
+import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
 import { defined } from "#domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { changeSettings } from "#http/change-settings.ts";
-import { loginNetworksFrom, placeUsageFrom } from "#state/feature-levels.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
 import { listOfferedLanguages } from "#words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
@@ -41,13 +40,6 @@ export async function changeEstablishment(
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
   const { yearStarts, terms, closures, holidays, hours, whenClosed, ...described } = fields;
-  // The voter that decides the command may be too old to know that it has to refuse this.
-  const level = accounting.query({ name: "level" });
-  if (
-    (doubtsNames(described.networks) && level < loginNetworksFrom) ||
-    (changesUsage(described) && level < placeUsageFrom)
-  )
-    return refuse("upgrade-under-way");
   const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });
@@ -89,10 +81,6 @@ export async function changeEstablishment(
   const isNewLibrary = newKind === "library" && isEmpty(context);
   return notOpened ?? (isNewLibrary ? preset("visits.keepHours", "24") : undefined);
 }
-
-const doubtsNames = (networks: EstablishmentChange["networks"]): boolean =>
-  networks !== undefined &&
-  (networks.loginsElsewhere === false || networks.named.some(({ logins }) => logins === false));
 
 /** True while there is nobody but the first administrator, and nothing that a preset could affect. */
 const isEmpty = ({ accounting, locale }: SettingsContext): boolean =>

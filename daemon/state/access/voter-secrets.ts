@@ -4,7 +4,6 @@ import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import type { SecretOwner } from "#domain/access/secret-owner.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import type { Webhook } from "#domain/reports/webhook.ts";
-import { hasLevel, listedSecretsFrom } from "../feature-levels.ts";
 import { keys } from "../storage/keys.ts";
 import type { View } from "../storage/transaction-view.ts";
 
@@ -38,7 +37,6 @@ function withhold<Field extends string, T extends Partial<Record<Field, string>>
   record: T,
   fields: readonly Field[],
 ): T {
-  if (!hasLevel(view, listedSecretsFrom)) return record;
   const key = keys.voterSecrets(owner);
   const before = view.get(key) ?? {};
   const secrets: Record<string, string> = {};

@@ -4,7 +4,6 @@ import type { Command, Outcome } from "../commands.ts";
 import { type Key, keys } from "../storage/keys.ts";
 import { listTextWrites, mayBeLong, parseStored } from "../storage/long-records.ts";
 import { isTableHead } from "../storage/table-records.ts";
-import { hasTables } from "../storage/tables.ts";
 import { type EarlierRows, type ReadRecord, type Stamp, View } from "../storage/transaction-view.ts";
 import { decide } from "./index.ts";
 import { checkStoreLimits, transactionLimits } from "./store-limits.ts";
@@ -56,7 +55,7 @@ export function decideOnKeys(
     else {
       // Which parts are deleted depends on the stored record, so that has to be a condition.
       view.getStored(key as Key);
-      for (const write of listTextWrites(key, text, read(key)?.value, hasTables(view))) writes.set(...write);
+      for (const write of listTextWrites(key, text, read(key)?.value)) writes.set(...write);
     }
   }
   if (view.reads.size > transactionLimits.operations) dropSetupConditions(view);

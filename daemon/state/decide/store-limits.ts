@@ -1,9 +1,6 @@
 // Refuses a command whose transaction the store would not take, so that its sender gets a sentence.
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
-import { keys } from "../storage/keys.ts";
-import { mayBeLong } from "../storage/long-records.ts";
-import { hasTables } from "../storage/tables.ts";
 import type { View } from "../storage/transaction-view.ts";
 
 /** The same figures as `storeLimits` in `cluster/store.ts`, which this folder may not import. */
@@ -13,15 +10,6 @@ export const transactionLimits = {
   operations: 512,
   valueBytes: 1_000_000,
 } as const;
-
-/** The records whose size limit is lifted once every box of the cluster supports tables. */
-const singleRecords: ReadonlySet<string> = new Set([
-  keys.rights,
-  keys.groupQuotas,
-  keys.grantPlans,
-  keys.rules,
-  keys.incidents,
-]);
 
 const encoder = new TextEncoder();
 
@@ -38,11 +26,9 @@ export function checkStoreLimits(
 ): Refusal | undefined {
   const { keyBytes, valueLength, operations, valueBytes } = transactionLimits;
   const values: string[] = [];
-  for (const [key, value = ""] of writes) {
-    if (value.length <= valueLength) values.push(value);
-    else if ((singleRecords.has(key) || mayBeLong(key)) && !hasTables(view))
-      return refuse("upgrade-under-way", { full: "full" });
-    else return refuse("too-large-to-store");
+  for (const [, value = ""] of writes) {
+    if (value.length > valueLength) return refuse("too-large-to-store");
+    values.push(value);
   }
   if (view.reads.size > operations || writes.size > operations || exceedsBytes(values, valueBytes))
     return refuse("too-large-to-store", { parts: "parts" });

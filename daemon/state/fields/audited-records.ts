@@ -7,7 +7,6 @@ import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import { type AuditChange, fitIntoRow } from "#domain/reports/audit-changes.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { listChanges } from "../decide/changed-records.ts";
-import { auditChangesFrom, everyFieldAuditedFrom, hasLevel } from "../feature-levels.ts";
 import { readRightsRow } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import type { Prefix, Records } from "../storage/keys.ts";
@@ -180,7 +179,6 @@ export const findAuditedField = (act: string, { field }: AuditChange): KnownFiel
 
 /** Lists what the act changed. Call it after the command has written its records. */
 export function findAuditChanges(view: View, act: AuditAct, subject: string): readonly AuditChange[] {
-  if (!hasLevel(view, auditChangesFrom)) return [];
   const changes = (recordsByAct.get(act) ?? []).flatMap(({ find, compare }) =>
     find(view, subject).flatMap(({ before, after }) => {
       const found = compare({ value: before }, { value: after }, []);
@@ -191,7 +189,5 @@ export function findAuditChanges(view: View, act: AuditAct, subject: string): re
         : found.filter((change) => findAuditedField(act, change)?.audit !== "hidden");
     }),
   );
-  return hasLevel(view, everyFieldAuditedFrom)
-    ? fitIntoRow(changes)
-    : changes.filter((change) => findAuditedField(act, change)?.isKnownToOlderBoxes);
+  return fitIntoRow(changes);
 }

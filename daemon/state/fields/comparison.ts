@@ -11,8 +11,6 @@ export interface AuditedField<Label = string> extends ValueFormat {
   readonly labels: readonly Label[];
   /** Inside maps and lists, each value is stored as a list that begins with the names of the entries. */
   readonly keys: readonly ValueFormat[];
-  /** Whether boxes below feature level 5 know the field. */
-  readonly isKnownToOlderBoxes: boolean;
 }
 
 /** A `FieldRule` without the types of its record. */
@@ -105,15 +103,15 @@ function fromEntriesRule({ each, key = { audit: "name" }, identify }: EntriesRul
 function fromValueRule(rule: ValueRule, { path, labels, keys }: Place): Comparison {
   const { audit, words, storedAs, label = `audit.field.${storedAs}`, read, otherwise } = rule;
   // A labelled group may reuse a table, as the next prices do, so its fields need names of their own.
-  const isKnownToOlderBoxes = storedAs !== undefined && labels.length === 0;
-  const name = isKnownToOlderBoxes ? storedAs : [...path, ...(storedAs ? [storedAs] : [])].join(".");
+  const isNamedAsStored = storedAs !== undefined && labels.length === 0;
+  const name = isNamedAsStored ? storedAs : [...path, ...(storedAs ? [storedAs] : [])].join(".");
   const readValue = ({ value, parent }: Side): AuditValue | undefined => {
     if (value === undefined) return parent === undefined ? undefined : otherwise;
     if (read) return read(value, parent);
     return audit === "hidden" && typeof value === "object" ? listTexts(value) : (value as AuditValue);
   };
   return {
-    fields: [{ name, audit, ...defined({ words }), labels: [...labels, label], keys, isKnownToOlderBoxes }],
+    fields: [{ name, audit, ...defined({ words }), labels: [...labels, label], keys }],
     compare(before, after, names) {
       const values = compareValues(readValue(before), readValue(after), audit === "hidden");
       if (!values) return [];

@@ -1,4 +1,4 @@
-// What follows from the table of a printer's fields: which are settings, how they are stored, what level they need.
+// What follows from the table of a printer's fields: which are settings, and how they are stored.
 import type { Printer } from "#domain/printers/printing.ts";
 import { withoutEmpty } from "../decide/empty-fields.ts";
 import type { EditedField } from "./field-table.ts";
@@ -31,12 +31,6 @@ export function toStoredSettings(change: PrinterChange): Settings {
     accounting: accounting !== "none" && accounting,
     open: open?.hours.length !== 0 && open,
   });
-}
-
-/** The feature level that the cluster needs before it stores these settings. */
-export function levelOfSettings(change: PrinterChange): number {
-  const stored = toStoredSettings(change);
-  return Math.max(...printerSettings.map((field) => (field in stored ? printerFields[field].level : 1)));
 }
 
 /** The settings that are a switch, a text or a number. */

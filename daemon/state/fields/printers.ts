@@ -6,8 +6,6 @@ import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
 import { type FieldRule, type FieldTable, title } from "./field-table.ts";
 
 interface SettingFacts {
-  /** The feature level that the setting needs, since an older box would drop or ignore it. */
-  readonly level: number;
   /**
    * Whether the setting can change a job's price, or whether it may print. A job is checked once for all printers
    * that agree in such settings. `indirectly`: `alike-printers.ts` compares its effect instead of its value.
@@ -25,20 +23,18 @@ export const printerFields = {
   name: "internal",
   // A printer that is no device has a driver's name for an address.
   uri: {
-    level: 1,
     decidesRelease: "indirectly",
     audit: "text",
     label: "admin.printer.uri",
     read: (uri: string) => (/^(?:simulated|counted):/.test(uri) ? undefined : uri),
   },
-  price: { level: 1, decidesRelease: true, audit: "price", storedAs: "price" },
-  title: { level: 1, decidesRelease: false, ...title },
-  place: { level: 4, decidesRelease: false, audit: "text", label: "devices.place" },
-  comment: { level: 1, decidesRelease: false, audit: "text", label: "admin.printer.comment" },
-  site: { level: 2, decidesRelease: "indirectly", audit: "name", storedAs: "site" },
-  groups: { level: 2, decidesRelease: "indirectly", audit: "name", storedAs: "groups" },
+  price: { decidesRelease: true, audit: "price", storedAs: "price" },
+  title: { decidesRelease: false, ...title },
+  place: { decidesRelease: false, audit: "text", label: "devices.place" },
+  comment: { decidesRelease: false, audit: "text", label: "admin.printer.comment" },
+  site: { decidesRelease: "indirectly", audit: "name", storedAs: "site" },
+  groups: { decidesRelease: "indirectly", audit: "name", storedAs: "groups" },
   open: {
-    level: 2,
     decidesRelease: true,
     fields: {
       hours: {
@@ -49,11 +45,10 @@ export const printerFields = {
       zone: "internal",
     },
   },
-  cleared: { level: 2, decidesRelease: true, audit: "switch", storedAs: "cleared" },
-  pinNeeded: { level: 2, decidesRelease: true, audit: "switch", storedAs: "pinNeeded" },
-  outOfService: { level: 5, decidesRelease: true, audit: "switch", storedAs: "outOfService" },
+  cleared: { decidesRelease: true, audit: "switch", storedAs: "cleared" },
+  pinNeeded: { decidesRelease: true, audit: "switch", storedAs: "pinNeeded" },
+  outOfService: { decidesRelease: true, audit: "switch", storedAs: "outOfService" },
   snmp: {
-    level: 1,
     decidesRelease: false,
     label: "admin.printer.snmp",
     fields: {
@@ -64,7 +59,6 @@ export const printerFields = {
     },
   },
   accounting: {
-    level: 3,
     decidesRelease: false,
     fields: {
       make: { audit: "word", words: "panel.make", label: "printer.accounting" },

@@ -10,26 +10,14 @@ import {
   quotaUnits,
 } from "#domain/limits/quota.ts";
 import type { PeriodUse, QuotaUsage } from "#domain/limits/quota-usage.ts";
-import { hasLevel, quotaUsageFrom } from "../feature-levels.ts";
 import { keys } from "../storage/keys.ts";
 import type { KeyReader } from "../storage/transaction-view.ts";
-
-export const keepsQuotaUsage = (view: KeyReader): boolean => hasLevel(view, quotaUsageFrom);
 
 export const storedQuotaAccount = (view: KeyReader, id: AccountId | undefined): QuotaAccount | undefined =>
   id === undefined ? undefined : (view.get(keys.account(id)) as QuotaAccount | undefined);
 
-/**
- * Returns how much of their quota an owner has used, or undefined while some box runs software too old to
- * keep that record up to date.
- */
-export function quotaUsageOf(
-  view: KeyReader,
-  today: number,
-  owner: QuotaOwner,
-  zone: string,
-): QuotaUsage | undefined {
-  if (!keepsQuotaUsage(view)) return undefined;
+/** Returns how much of their quota an owner has used. */
+export function quotaUsageOf(view: KeyReader, today: number, owner: QuotaOwner, zone: string): QuotaUsage {
   return view.get(keys.quotaUsage(owner)) ?? carryUsageOver(view, today, owner, dateAt(today, zone));
 }
 

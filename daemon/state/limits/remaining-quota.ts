@@ -207,7 +207,7 @@ export function quotaAccountOf(
   const { unit, quota } = ownLimit;
   const { first, next } = spanAt(quota, today);
   const usage = quotaUsageOf(view, today, owner, quota.zone);
-  const period = usage && usageInPeriod(usage, quota.span, first);
+  const period = usageInPeriod(usage, quota.span, first);
   const used = period && quota.offered ? offerUseIn(period) : period;
   const last = period && storedQuotaAccount(view, usage.accounts[unit]);
   // If the quota's period was changed, its account goes on, so that reservations and allowances are kept.

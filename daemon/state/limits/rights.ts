@@ -2,9 +2,8 @@
 // maps of cells, for printers and for groups of printers. A release reads one page of cells for each of its
 // rows.
 //
-// Older boxes keep all rights in the single record `/q/rights`. A cluster writes to it until all its boxes
-// know tables. After that a row moves to the table when it is next changed, and leaves an empty row to mark
-// its place.
+// Earlier releases kept all rights in the single record `/q/rights`. A row moves to the table when it is next
+// changed, and leaves an empty row to mark its place.
 import {
   defaultRightsGroup,
   type GroupedPrinter,
@@ -28,7 +27,7 @@ import {
   setMapEntries,
 } from "../storage/paged-map.ts";
 import type { RightsRow } from "../storage/table-records.ts";
-import { hasTables, nextChangeOf, readTable, setTableEntry } from "../storage/tables.ts";
+import { nextChangeOf, readTable, setTableEntry } from "../storage/tables.ts";
 import type { KeyReader, View } from "../storage/transaction-view.ts";
 
 const cellKinds = ["printers", "printerGroups"] as const;
@@ -180,10 +179,6 @@ export function putRightsRow(
 ): void {
   const single = view.get(keys.rights);
   const { [group]: _row, ...others } = single ?? {};
-  if (!hasTables(view)) {
-    view.put(keys.rights, after ? { ...single, [group]: after } : others);
-    return;
-  }
   const spellings = listSpellings(view, group);
   const stored = spellings.find((each) => each.group === group);
   if (entryOf(single, group) && !(stored && after))

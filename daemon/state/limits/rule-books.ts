@@ -3,7 +3,6 @@
 import { defined } from "#domain/defined.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import { keys, type StoredRuleBook } from "../storage/keys.ts";
-import { hasTables } from "../storage/tables.ts";
 import type { KeyReader, View } from "../storage/transaction-view.ts";
 
 /** A part ends before the rule that would make it longer than this. */
@@ -52,8 +51,7 @@ export function putRuleBook(view: View, book: RuleBook & { readonly version: num
   const oldest = view.get(keys.formerRules(version - versionsKept));
   if (oldest)
     for (const key of [keys.formerRules(version - versionsKept), ...listPartKeys(oldest)]) view.delete(key);
-  // Older boxes would apply the first part alone.
-  const [first = [], ...more] = hasTables(view) ? cutIntoParts(book.rules) : [book.rules];
+  const [first = [], ...more] = cutIntoParts(book.rules);
   for (const [n, rules] of more.entries())
     view.put(keys.rulePart(version, n + 1), { rules, zone, ...defined({ at }) });
   view.put(keys.rules, { ...book, rules: first, ...(more.length > 0 ? { moreParts: more.length } : {}) });

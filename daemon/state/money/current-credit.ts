@@ -6,7 +6,6 @@ import type { Account } from "#domain/money/account.ts";
 import type { GrantPlan } from "#domain/money/grant-plan.ts";
 import { type Entitlement, listDueGrantSteps, toShownAccount } from "#domain/money/regular-grant.ts";
 import type { User } from "#domain/people/user.ts";
-import { grantRecordsFrom, hasLevel, suspendedGrantsFrom } from "../feature-levels.ts";
 import { calendarOf, zoneOfSite } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
 import type { KeyReader } from "../storage/transaction-view.ts";
@@ -29,16 +28,14 @@ export function entitlementOf(
   user: User | undefined,
   account: Account,
 ): Entitlement & Pick<Credit, "plan"> {
-  if (user?.closed)
-    return { closed: true, suspends: hasLevel(records, suspendedGrantsFrom), keepsRecord: false };
+  if (user?.closed) return { closed: true };
   // A cut-off box gives every account a limit.
   const plan = account.limited && user?.limited ? findPlanOfMember(records, user) : undefined;
-  if (!plan) return { closed: false, keepsRecord: false };
+  if (!plan) return { closed: false };
   return {
     plan: { ...plan, zone: zoneOfSite(records, user?.site, plan.zone) },
     calendar: calendarOf(records),
     closed: false,
-    keepsRecord: hasLevel(records, grantRecordsFrom),
   };
 }
 

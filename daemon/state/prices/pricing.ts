@@ -10,7 +10,6 @@ import { budgetOwnerOf, toPurseField } from "#domain/limits/purse.ts";
 import { smallestCoin } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
-import { hasLevel, wholeCoinsFrom } from "../feature-levels.ts";
 import {
   applyOffer,
   extendOffer,
@@ -122,7 +121,7 @@ export function pricesAtMachine(
   const name = machine.price;
   const groups = groupsOf(view, payer);
   const profile = view.get(keys.price(name)) ?? noPrices(name);
-  const meta = payer?.visit !== undefined && hasLevel(view, wholeCoinsFrom) && view.get(keys.meta);
+  const meta = payer?.visit !== undefined && view.get(keys.meta);
   const prices = {
     ...pricesFor(profile, view.at, groups),
     ...(meta && { coin: smallestCoin(meta.currency) }),

@@ -365,7 +365,7 @@ export interface Records extends TableRecords, ExtraRecords {
   "/q/mail-order/push/": MailOrder;
   /** Recently received mails with documents. */
   "/q/received-mail/": ReceivedMail;
-  /** Older boxes use the next three records instead of the keys above and the table of incidents. */
+  /** Earlier releases wrote the next three records instead of the keys above and the table of incidents. */
   "/q/mail-orders": readonly MailOrder[];
   "/q/received-mails": Readonly<Record<string, ReceivedMail>>;
   "/q/incidents": Readonly<Record<string, Incident>>;

@@ -41,18 +41,14 @@ export function parseEarlier(key: string, stored: string, read: ReadText): unkno
   return current === undefined ? undefined : parseStored(key, current, read);
 }
 
-/**
- * Lists the writes that replace what is `stored` under a key with `text`, or delete it. Without `maySplit`
- * the text stays whole, because older boxes know no parts.
- */
+/** Lists the writes that replace what is `stored` under a key with `text`, or delete it. */
 export function listTextWrites(
   key: string,
   text: string | undefined,
   stored: string | undefined,
-  maySplit: boolean,
 ): TextWrite[] {
   if (!mayBeLong(key)) return [[key, text]];
-  const parts = maySplit && text && text.length > partLength ? Math.ceil(text.length / partLength) : 0;
+  const parts = text && text.length > partLength ? Math.ceil(text.length / partLength) : 0;
   return [
     [key, parts > 0 ? JSON.stringify({ parts }) : text],
     ...Array.from(

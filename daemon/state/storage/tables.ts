@@ -2,16 +2,12 @@
 // (`paged-map.ts`). Every change writes the head, so the head alone is a condition of the transaction, and a
 // decision may read any number of pages.
 import { entryOf } from "#domain/people/group-nesting.ts";
-import { hasLevel, tablesFrom } from "../feature-levels.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
 import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntries } from "./paged-map.ts";
 import type { Page, TableHead, TableName, Tables } from "./table-records.ts";
 import type { KeyReader, View } from "./transaction-view.ts";
 
-/**
- * The single records in which older boxes keep these tables. A cluster writes to them until all its boxes
- * know tables. After that, an entry leaves its single record when it is next changed.
- */
+/** The single records in which earlier releases kept these tables. An entry leaves its record when it is changed. */
 const singleRecords: { readonly [N in TableName]?: Key } = {
   "group-quotas": keys.groupQuotas,
   "grant-plans": keys.grantPlans,
@@ -66,9 +62,6 @@ export function readTable<N extends TableName>(view: KeyReader, table: N): Table
   };
 }
 
-/** Whether every box of the cluster knows tables. */
-export const hasTables = (view: KeyReader): boolean => hasLevel(view, tablesFrom);
-
 /** The number that the next change of a table will have. */
 export const nextChangeOf = (view: KeyReader, table: TableName): number =>
   (view.get(keys.table(table))?.changes ?? 0) + 1;
@@ -83,10 +76,6 @@ export function setTableEntry<N extends TableName>(
   const singleKey = singleRecords[table];
   const single = readSingleRecord(view, table);
   const { [name]: _before, ...others } = single ?? {};
-  if (singleKey && !hasTables(view)) {
-    view.put(singleKey, (entry === undefined ? others : { ...others, [name]: entry }) as RecordOf<Key>);
-    return;
-  }
   if (singleKey && single && Object.keys(others).length === 0) view.delete(singleKey);
   else if (singleKey && entryOf(single, name) !== undefined) view.put(singleKey, others as RecordOf<Key>);
   const size = setMapEntries(view, layoutOf(table), view.get(keys.table(table)) ?? emptyMap, [[name, entry]]);

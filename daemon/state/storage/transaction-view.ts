@@ -11,7 +11,6 @@ import type { Unit } from "#domain/people/organisational-unit.ts";
 import type { RoleScope } from "#domain/people/user.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import type { OwnedThings } from "../access/owned-things.ts";
-import { hasLevel, innerTextErasureFrom, saltedRowsFrom } from "../feature-levels.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
 import { isTablePage } from "./table-records.ts";
 
@@ -174,13 +173,12 @@ export class View {
   append(act: string, row: NewRow): RowId {
     const nth = this.#rowsByAct.get(act) ?? 0;
     const { at, box, secrecy } = this.stamp;
-    const hidesPersonalData = secrecy !== undefined && hasLevel(this, saltedRowsFrom);
-    const id = rowId(hidesPersonalData ? secrecy.namelessAct(act, row) : act, nth);
+    const id = rowId(secrecy ? secrecy.namelessAct(act, row) : act, nth);
     assert(!this.writes.has(keys.row(id)), `row ${id} twice in one command`);
     const hasInnerTexts = fieldsWithInnerTexts.some((field) => field in row);
-    const erasable = hidesPersonalData && {
+    const erasable = secrecy && {
       salt: secrecy.salt(),
-      ...(hasInnerTexts && hasLevel(this, innerTextErasureFrom) ? { erasableFields: true } : {}),
+      ...(hasInnerTexts ? { erasableFields: true } : {}),
     };
     const stamped = { ...row, id, at, box, ...erasable } as Row;
     const position = this.#rowsBefore + this.#rowCount;

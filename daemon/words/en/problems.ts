@@ -331,8 +331,6 @@ export const problems = {
   "refused.too-large-to-store": "This is too large to save. Shorten its lists or texts, then try again.",
   "refused.too-large-to-store.parts": "This changes too much at once. Do it in smaller parts.",
   "refused.too-large-to-store.long": "This name is too long to save. Choose a shorter one.",
-  "refused.upgrade-under-way.full":
-    "This list is full until every box is updated. Update the boxes, then try again.",
   "refused.still-in-use": "This can't be removed: it is still in use.",
   "refused.still-in-use.named": "The {kind} “{name}” can't be removed: it is still in use.",
   "refused.still-in-use.rule": "The rule “{rule}” names this login. Take it out of the rule first.",

@@ -369,8 +369,6 @@ export const problems: Translation<typeof english> = {
   "refused.too-large-to-store.parts": "Trop de changements à la fois. Procédez en plusieurs étapes.",
   "refused.too-large-to-store.long":
     "Ce nom est trop long pour être enregistré. Choisissez-en un plus court.",
-  "refused.upgrade-under-way.full":
-    "Cette liste est pleine tant que tous les boîtiers ne sont pas à jour. Mettez-les à jour, puis réessayez.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
   "refused.still-in-use.rule": "La règle « {rule} » cite cet identifiant. Retirez-le d'abord de la règle.",

@@ -508,7 +508,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "time-untrusted": conflict,
   "too-many-addresses": conflict,
   "too-large-to-store": { ...conflict, more: { parts: ["parts"], long: ["long"] } },
-  "upgrade-under-way": { ...conflict, more: { full: ["full"] } },
+  "upgrade-under-way": conflict,
 });
 
 /** Returns the IPP status code of a refusal. */

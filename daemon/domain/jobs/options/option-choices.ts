@@ -133,12 +133,3 @@ export function checkOptionValues(
   }
   return undefined;
 }
-
-/**
- * Whether a job's print settings use options that older versions of Quoin do not understand. Of these
- * options, older versions know only plain stapling and punching.
- */
-export const hasExactOptions = (ticket: PrintOptions): boolean =>
-  ticket.finishes !== undefined ||
-  ticket.uncollated === true ||
-  fieldNames.some((name) => ticket[name] !== undefined);

@@ -23,8 +23,6 @@ interface PlannedPrint {
   readonly facts: PackedFacts;
   readonly format: DocumentFormat;
   readonly capabilities: Capabilities | undefined;
-  /** Set once every box of the cluster fits slides and pictures without asking. */
-  readonly fitsSlides?: boolean;
 }
 
 /** Returns the fields of a quote that describe changed sizes. There are none if every page gets its own paper. */
@@ -73,7 +71,7 @@ const maxSheetWidth = 640;
 
 /** Slides and pictures have no paper size to keep, unless they are as large as a poster or go on large paper. */
 function isFreelyFitted(print: PlannedPrint, page: PaperSize | undefined, sheet: PaperSize): boolean {
-  if (!print.fitsSlides || Math.min(...sheet) > maxSheetWidth) return false;
+  if (Math.min(...sheet) > maxSheetWidth) return false;
   if (page && Math.min(...page) > maxSlideWidth) return false;
   return (
     (slidesAndPictures.test(print.format) || (page !== undefined && isSlide(print.facts, page))) &&

@@ -124,7 +124,7 @@ export async function keepFileSettings(store: RestoredStore): Promise<void> {
       ...records.get(keys.settingSecrets(id)),
       ...records.get(keys.settingSecrets(fileLayerOf(id))),
     };
-    const texts = listTextWrites(key, JSON.stringify({ entries }), store.projection.get(key)?.value, true);
+    const texts = listTextWrites(key, JSON.stringify({ entries }), store.projection.get(key)?.value);
     await write(store, [
       ...texts.map(([key, value]) => ({ key, value })),
       { key: keys.settingSecrets(id), value: JSON.stringify(secrets) },

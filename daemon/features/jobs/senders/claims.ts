@@ -110,7 +110,7 @@ export async function claimJob(
     address,
     steps: appendStep(steps, "claimed"),
   };
-  const teaching = { holds: "always", sessionSince: 0, namesakes: 0 } as const;
+  const teaching = { holds: "always" } as const;
   return context.accounting.execute({
     name: "claim-job",
     by,

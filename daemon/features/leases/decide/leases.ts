@@ -4,7 +4,7 @@ import { daysBetween } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { zero } from "#domain/money/money.ts";
-import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import type { LimitedReach } from "#state/decide/access/limited-reach.ts";
 import {
   type CommandOf,
@@ -16,7 +16,6 @@ import {
 import { isStale, nextVersion } from "#state/decide/optimistic-locking.ts";
 import { versionConflict } from "#state/decide/printers/setup-changes.ts";
 import { appendAuditRow } from "#state/decide/reports/audit.ts";
-import { hasLevel, leaseAccountsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -92,8 +91,6 @@ const newLease = {
   invoices: [],
 } as const satisfies Partial<Lease>;
 
-const keepsAccounts = (view: View): boolean => hasLevel(view, leaseAccountsFrom);
-
 function setLease(command: Command<"set-lease">, view: View): Done | Refusal {
   const { device, terms, pricesFrom } = command;
   const before = view.get(leaseKey(device));
@@ -115,7 +112,6 @@ function setLease(command: Command<"set-lease">, view: View): Done | Refusal {
     readingDays: readingDays || undefined,
     trueUpMonths: trueUpMonths || undefined,
   });
-  if (Object.keys(optional).length > 0 && !keepsAccounts(view)) return refuse("upgrade-under-way");
   const wrongPool = checkPool(view, pool, before);
   if (wrongPool) return wrongPool;
   const { starts, ends, includedPeriod = merged.rentPeriod } = merged;
@@ -173,21 +169,10 @@ function setInvoice(command: Command<"set-lease-invoice">, view: View): Done | R
   const detail = findInvoiceMistake(invoice);
   if (detail) return badInput("invoice", detail);
   const invoices = addInvoice(lease.invoices, invoice, command.replaces);
-  if (invoices.some(needsAccount) && !keepsAccounts(view)) return refuse("upgrade-under-way");
   view.put(leaseKey(device), { ...lease, invoices });
   appendAuditRow(view, command, "invoice checked", device, `${invoice.from} – ${invoice.to}`);
   return done;
 }
-
-const needsAccount = ({ kind, sequence, black, color }: Invoice): boolean =>
-  (kind ?? sequence) !== undefined ||
-  [black, color].some(
-    (counter) =>
-      counter &&
-      (counter.clicks < 0 ||
-        counter.charged !== undefined ||
-        (counter.newIndex ?? 0) < (counter.oldIndex ?? 0)),
-  );
 
 function findInvoiceMistake(invoice: Invoice): string | undefined {
   const { rent, rentFrom, rentTo } = invoice;

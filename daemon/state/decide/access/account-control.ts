@@ -11,7 +11,7 @@ import type { RecordChange } from "#state/storage/record-table.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 import type { CommandHeader } from "../command-table.ts";
-import { followMakers, tracksControl } from "./key-makers.ts";
+import { followMakers } from "./key-makers.ts";
 
 /** Whether an app or a passkey was set, replaced or removed, rather than just used. */
 export const changesFactor = ({ before, after }: RecordChange<SecondFactor>): boolean =>
@@ -26,7 +26,7 @@ export function recordAccountControl(view: View, command: CommandHeader): void {
   followMakers(view, command, changes);
   if (command.by.kind !== "operator") return;
   const factors = listChanges(view, "/q/factor/").filter(changesFactor);
-  if (changes.length + factors.length === 0 || !tracksControl(view)) return;
+  if (changes.length + factors.length === 0) return;
   const authors = listPeopleBehind(view.earlier, command.by.name);
   for (const change of changes) {
     if (change.after && givesControl(change.before, change.after, view.at))

@@ -9,7 +9,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { KeyReader, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { tracksControl, withMakers } from "./key-makers.ts";
+import { withMakers } from "./key-makers.ts";
 
 export interface ApiKeyCommands {
   /** Refused if a key with that name exists: API keys are immutable. */
@@ -51,7 +51,7 @@ function addApiKey(command: Command<"add-api-key">, view: View): ApiKey | Refusa
     createdAt: view.at,
     by,
     ...end,
-    ...(tracksControl(view) ? originOf(view, by) : {}),
+    ...originOf(view, by),
   };
   view.put(keys.apiKeys, { ...listApiKeys(view), [name]: key });
   failRequestsOf(view, actorOfKey(name));

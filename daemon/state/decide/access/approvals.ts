@@ -16,7 +16,6 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { tracksControl } from "./key-makers.ts";
 
 export interface ApprovalCommands {
   "set-approval-rule": { input: { rule: ApprovalRule }; answer: ApprovalRule };
@@ -70,8 +69,8 @@ function askApproval(command: Command<"ask-approval">, view: View): LargeAct | R
   );
   if (Object.keys(unexpired).length >= maxLargeActs) return badInput("acts", "too-many", { n: maxLargeActs });
   const by = command.by.name;
-  const authors = tracksControl(view) ? { authors: listPeopleBehind(view, by) } : {};
-  const act: LargeAct = { ...command.act, by, ...authors, at: view.at, state: "waiting" };
+  const authors = listPeopleBehind(view, by);
+  const act: LargeAct = { ...command.act, by, authors, at: view.at, state: "waiting" };
   view.put(keys.largeActs, { ...unexpired, [act.id]: act });
   appendAuditRow(view, command, "approval asked", act.kind, `${act.people}`);
   return act;

@@ -14,7 +14,6 @@ import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
-import { tracksControl } from "./key-makers.ts";
 import { findOwnRights, findSetter } from "./setter-rights.ts";
 
 /** Updates `setWith` of each user, card and personal address that the command has written. */
@@ -33,7 +32,7 @@ type CredentialKey = ReturnType<typeof keys.card> | ReturnType<typeof keys.token
 
 function recordInOwnRecord(view: View, { by }: Command, key: CredentialKey): void {
   const record = view.get(key);
-  if (!record || view.getStored(key)?.user === record.user || !tracksControl(view)) return;
+  if (!record || view.getStored(key)?.user === record.user) return;
   const setter = findSetter(view, by, record.user);
   // A card is also enrolled at a terminal, by whoever knows the user's code.
   const list = key.startsWith(keys.card("")) ? listReleaseCredentials : listBrowserCredentials;
@@ -46,7 +45,7 @@ function recordInUser(view: View, command: Command, before: User | undefined, af
   const touched = userCredentialKinds.filter(
     (kind) => isSet(kind) || (after.setWith?.[kind] && isEnteredAgain(kind, command, after)),
   );
-  if (touched.length === 0 || !tracksControl(view)) return;
+  if (touched.length === 0) return;
   const setter = findSetter(view, command.by, after.id);
   const inherit = (kind: UserCredentialKind): SetterRights | undefined => {
     // A new password needs the former one, and nothing else.

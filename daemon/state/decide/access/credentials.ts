@@ -7,7 +7,6 @@ import { defined } from "#domain/defined.ts";
 import type { QueueName, UserId } from "#domain/ids.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { cardNewsFrom, cardReplacementsFrom, hasLevel, userProfilesFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -73,8 +72,6 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
   const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   const { index, ends, endsAt } = command;
-  if (endsAt !== undefined && !hasLevel(view, userProfilesFrom)) return refuse("upgrade-under-way");
-  if (command.replace && !hasLevel(view, cardReplacementsFrom)) return refuse("upgrade-under-way");
   const holder = view.get(keys.card(index));
   const isOwn = holder?.user === user.id;
   if (holder && !isOwn && isCardValid(holder, view.at)) return refuse("card-taken");
@@ -98,7 +95,7 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
     ...defined({ ends, endsAt }),
   });
   appendAuditRow(view, command, "card added", user.login);
-  if (isNews && ends !== undefined && hasLevel(view, cardNewsFrom)) {
+  if (isNews && ends !== undefined) {
     const facts = { newCard: ends, ...(replaced.length > 0 ? { replaced: replaced.length } : {}) };
     notifyAndMail(view, user, "info", { id: `new-card.${view.at}`, facts });
   }

@@ -3,16 +3,12 @@ import { type ApiKey, isKeyExpired, makerOf } from "#domain/access/api-key.ts";
 import { programActorNames } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { isActiveAdministrator, type User } from "#domain/people/user.ts";
-import { accountControlFrom, hasLevel } from "#state/feature-levels.ts";
 import { findActingUser, traceFirstMaker } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { RecordChange } from "#state/storage/record-table.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-
-/** Whether every box of the cluster keeps the records of who made a key or set a password. */
-export const tracksControl = (view: View): boolean => hasLevel(view, accountControlFrom);
 
 /**
  * Brings the keys in line with the users that a command changed. A key ends when its maker is no longer an
@@ -44,13 +40,6 @@ function followMaker(view: View, stored: ApiKey, changes: readonly RecordChange<
   const hasLostRights = change !== undefined && !isActiveAdministrator(change.after, view.at);
   const isErased = changes.some(({ before, after }) => after?.login === "" && before?.login === key.by);
   const erased = isErased ? { by: "" } : {};
-  // Older boxes know only a key's own end.
-  if (!tracksControl(view))
-    return {
-      ...stored,
-      ...erased,
-      ...(hasLostRights && !isKeyExpired(stored, view.at) ? { endsAt: view.at } : {}),
-    };
   const { makerEndsAt, ...rest } = key;
   if (!change || (makerEndsAt !== undefined && makerEndsAt <= view.at)) return { ...key, ...erased };
   return { ...rest, ...erased, ...defined({ makerEndsAt: hasLostRights ? view.at : change.after?.endsAt }) };

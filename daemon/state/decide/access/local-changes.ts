@@ -8,7 +8,6 @@ import type { Unit } from "#domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
 import type { NamedThing } from "#state/access/owned-things.ts";
 import type { Command, Outcome } from "#state/commands.ts";
-import { hasLevel, localRecordsFrom } from "#state/feature-levels.ts";
 import { budgetOf, isBudgetWithin } from "#state/money/budgets.ts";
 import { type Key, keys, type Prefix } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -107,7 +106,6 @@ function markNewRecords({ view, reach: within }: LocalContext): Refusal | undefi
     ...listNew("/q/unit/").filter(({ kind }) => kind === "group" || kind === "activity"),
     ...listNew("/q/budget/").filter(({ owner }) => owner.kind === "activity"),
   ]);
-  if (added.size > 0 && !hasLevel(view, localRecordsFrom)) return refuse("upgrade-under-way");
   for (const [key, record] of view.writes)
     if (added.has(record)) view.writes.set(key, { ...(record as LocalRecord), within });
   return undefined;

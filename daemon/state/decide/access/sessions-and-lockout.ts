@@ -13,7 +13,6 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { isAdministrator, isUserActive } from "#domain/people/user.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, markedTriesFrom, singleForgivenTryFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { isObserverBox } from "../boxes/observers.ts";
@@ -139,17 +138,11 @@ function signOutUser(command: Command<"sign-out-user">, view: View): Done | Refu
 }
 
 export function countFailedAttempt(command: Command<"count-wrong-try">, view: View): Done {
-  const isMarked = hasLevel(view, markedTriesFrom);
   const { at, bookedAt: now = at } = view.stamp;
   for (const count of command.subjects) {
     const { subject, limit } = count;
-    const lock = withFailedAttempt(
-      view.get(keys.lock(subject)),
-      limit,
-      now,
-      isMarked ? { ...count, at } : { at },
-    );
-    if (lock.tries.length > 0) view.put(keys.lock(subject), isMarked ? { ...lock, subject } : lock);
+    const lock = withFailedAttempt(view.get(keys.lock(subject)), limit, now, { ...count, at });
+    if (lock.tries.length > 0) view.put(keys.lock(subject), { ...lock, subject });
   }
   return done;
 }
@@ -158,7 +151,7 @@ export function countFailedAttempt(command: Command<"count-wrong-try">, view: Vi
 export function forgiveAttempts(command: Command<"forgive-tries">, view: View): Done {
   const key = keys.lock(command.subject);
   const lock = view.get(key);
-  if (!lock || (command.mark !== undefined && !hasLevel(view, singleForgivenTryFrom))) return done;
+  if (!lock) return done;
   const upTo = view.stamp.bookedAt === undefined ? Number.POSITIVE_INFINITY : view.at;
   const left = withoutAttempts(lock, upTo, command.mark);
   if (left) view.put(key, left);

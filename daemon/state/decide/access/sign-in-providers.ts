@@ -19,7 +19,6 @@ import type { ServiceSubject, User } from "#domain/people/user.ts";
 import { parseAccount, splitWindowsNames, withWindowsName } from "#domain/people/windows-name.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromProvider } from "#state/access/voter-secrets.ts";
-import { federationsFrom, hasLevel, windowsNamesFrom } from "#state/feature-levels.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { type ProviderMemberships, withMemberships } from "#state/people/service-groups.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -30,7 +29,6 @@ import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
-import { tracksControl } from "./key-makers.ts";
 import { spendPasskey } from "./passkeys.ts";
 
 export interface SignInProviderCommands {
@@ -113,20 +111,13 @@ function setProvider(command: Command<"set-provider">, view: View): IdentityProv
   const secret = chooseClientSecret(before, command.provider);
   if (isRefusal(secret)) return secret;
   const { operators = before?.operators, ...change } = command.provider;
-  // An older box would sign in operators whatever the provider's record says.
-  if (command.provider.operators === "refused" && !tracksControl(view)) return refuse("upgrade-under-way");
-  if (
-    !hasLevel(view, federationsFrom) &&
-    federationFields.some((field) => field in withoutEmpty<object>(change))
-  )
-    return refuse("upgrade-under-way");
   const changed = withoutEmpty<IdentityProvider>({
     finds: "login",
-    ...(hasLevel(view, federationsFrom) ? chooseDefaults(before, command.provider) : {}),
+    ...chooseDefaults(before, command.provider),
     ...before,
     ...change,
     ...((change.metadataAddress ?? before?.metadataAddress) ? {} : { metadataRead: undefined }),
-    ...(tracksControl(view) ? defined({ operators }) : {}),
+    ...defined({ operators }),
     secret,
     version: nextVersion(before),
   });
@@ -144,18 +135,6 @@ function setProvider(command: Command<"set-provider">, view: View): IdentityProv
   );
   return provider;
 }
-
-/** The settings that an older box would ignore. */
-const federationFields = [
-  "signOutAnswer",
-  "signsRequests",
-  "metadataAddress",
-  "metadataCertificate",
-  "fence",
-  "otherDomains",
-  "groupsAttribute",
-  "departmentAttribute",
-] as const satisfies readonly (keyof IdentityProvider)[];
 
 /** A new SAML service signs its requests, and a new domain is a fence. What was set up earlier stays as it is. */
 const chooseDefaults = (
@@ -198,15 +177,13 @@ function recordSignIn(command: Command<"record-sign-in">, view: View): Done | Re
     return refuse("provider-untrusted");
   const refused = user && account && bindAccount(view, user, signIn.provider, account);
   if (refused) return refused;
-  if (user && brought && hasLevel(view, federationsFrom)) applyMemberships(view, command, user.id, brought);
-  if (user && windowsName && hasLevel(view, windowsNamesFrom))
-    applyWindowsName(view, command, user.id, windowsName);
+  if (user && brought) applyMemberships(view, command, user.id, brought);
+  if (user && windowsName) applyWindowsName(view, command, user.id, windowsName);
   for (const id of over) {
     const old = view.get(keys.signIn(id));
     if (old && Math.abs(view.at - old.at) >= signInReplayWindowMs) view.delete(keys.signIn(id));
   }
-  const { account: _account, signOutHint: _hint, authenticatedAt: _at, advice: _advice, ...known } = signIn;
-  view.put(keys.signIn(signIn.id), { ...(hasLevel(view, federationsFrom) ? signIn : known), at: view.at });
+  view.put(keys.signIn(signIn.id), { ...signIn, at: view.at });
   return done;
 }
 
@@ -254,11 +231,7 @@ function bindAccount(
   const bound = user.subjects?.[provider];
   if (bound?.issuer === issuer && bound.subject === subject) return undefined;
   if (bound?.issuer === issuer && !isLogin) return refuse("provider-other-account");
-  if (tracksControl(view))
-    view.put(keys.user(user.id), {
-      ...user,
-      subjects: { ...user.subjects, [provider]: { issuer, subject } },
-    });
+  view.put(keys.user(user.id), { ...user, subjects: { ...user.subjects, [provider]: { issuer, subject } } });
   return undefined;
 }
 

@@ -2,14 +2,12 @@
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { boxReturnsFrom, hasLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listRevokedSerials } from "./box-certificates.ts";
 
 /** Returns the field that records a box's return as an observer, which administrators are shown. */
 export function describeReturn(view: View, { role }: BoxRecord): Pick<BoxRecord, "returned"> {
-  if (!hasLevel(view, boxReturnsFrom)) return {};
   const lostVote = role === "voter" ? { wasVoter: true as const } : {};
   return { returned: { at: view.at, ...lostVote } };
 }
@@ -25,7 +23,6 @@ export function readmitBox(
   journalEnd: number | undefined,
 ): Partial<BoxRecord> | Refusal {
   if (journalEnd === undefined) return refuse("box-not-awaited");
-  if (!hasLevel(view, boxReturnsFrom)) return refuse("upgrade-under-way");
   // A token does not prove which box holds it, so it must not take the vote of a box that is merely off.
   if (before.role === "voter" && !before.removed && !before.declaredDead)
     return refuse("already-exists", { kind: "box", name: before.name });

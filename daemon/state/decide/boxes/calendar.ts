@@ -1,8 +1,7 @@
 // Decides changes of the place's calendar and time zone.
 import { type CalendarRequest, changeCalendar, validateCalendar } from "#domain/boxes/place-calendar.ts";
 import { dateAt } from "#domain/calendar.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, placeTimeFrom } from "#state/feature-levels.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -32,7 +31,6 @@ function recordZone({ zone, hasPast }: CommandOf<CalendarCommands>, view: View):
 }
 
 export function saveCalendar(view: View, { change, counted }: CalendarRequest): Refusal | undefined {
-  if (!hasLevel(view, placeTimeFrom)) return refuse("upgrade-under-way");
   const before = calendarOf(view);
   const invalid = validateCalendar({ ...before, ...change });
   if (invalid) return invalid;

@@ -6,7 +6,6 @@ import { lostBoxEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { awaitsTurn, type Job } from "#domain/jobs/job.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { boxReturnsFrom, hasLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -102,6 +101,5 @@ function holdUnbegunJob(
 /** Marks the box's record, so that the box's certificate is not renewed once it has expired. */
 function markDead(view: View, id: BoxId): void {
   const box = view.get(keys.box(id));
-  if (box && !box.removed && hasLevel(view, boxReturnsFrom))
-    putBox(view, { ...box, declaredDead: { at: view.at } });
+  if (box && !box.removed) putBox(view, { ...box, declaredDead: { at: view.at } });
 }

@@ -1,7 +1,6 @@
 // Decides the command that sets the establishment's name, logo and description.
 import { checkNetworks, keepLogins } from "#domain/access/place-networks.ts";
 import {
-  changesUsage,
   type Establishment,
   type Logo,
   maxEstablishmentNameLength,
@@ -13,7 +12,6 @@ import { parsePublicAddress } from "#domain/boxes/public-address.ts";
 import { paperOfRegion } from "#domain/boxes/region.ts";
 import { defined } from "#domain/defined.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, placeDescriptionFrom, placeUsageFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -47,9 +45,6 @@ function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View)
   const { region } = description;
   const name = title ?? before?.name;
   const subtitle = command.subtitle ?? (title === undefined ? before?.subtitle : undefined);
-  if ((title === undefined || Object.keys(description).length > 0) && !hasLevel(view, placeDescriptionFrom))
-    return refuse("upgrade-under-way");
-  if (changesUsage(description) && !hasLevel(view, placeUsageFrom)) return refuse("upgrade-under-way");
   if (name === undefined && (subtitle || logo)) return refuse("bad-input", { field: "name" });
   if (name === "" || Math.max(name?.length ?? 0, subtitle?.length ?? 0) > maxEstablishmentNameLength)
     return refuse("bad-input", { field: "name" });

@@ -4,7 +4,6 @@ import type { PassphraseHashes } from "#domain/boxes/nightly-backup.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, sharedFindingsFrom } from "#state/feature-levels.ts";
 import type { DrainPosition, JournalEntry } from "#state/journal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -65,12 +64,11 @@ function drainJournal(command: Command<"drain">, view: View): DrainPosition | Re
 /** A repeated or older backup changes nothing. */
 function recordBackup({ boxes, isOnOwnDisk, passphrases }: Command<"record-backup">, view: View): Done {
   const last = view.get(keys.lastBackup);
-  if (hasLevel(view, sharedFindingsFrom))
-    view.put(keys.lastBackup, {
-      ...last,
-      ...(!isOnOwnDisk && { at: view.at }),
-      ...(passphrases && { passphrases: { ...last?.passphrases, ...passphrases } }),
-    });
+  view.put(keys.lastBackup, {
+    ...last,
+    ...(!isOnOwnDisk && { at: view.at }),
+    ...(passphrases && { passphrases: { ...last?.passphrases, ...passphrases } }),
+  });
   for (const { box, held, safe } of boxes) {
     const before = view.get(keys.epoch(box));
     if (before && held + safe > (before.held ?? 0) + (before.safe ?? 0))

@@ -10,7 +10,6 @@ import {
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, sharedSettingsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -105,10 +104,10 @@ export const settingsCommands: CommandTable<SettingsCommands> = {
 
 /**
  * Gives a box's name and settings to the box that replaces it, with its secrets and what its file set. The new
- * box applies them by itself. Does nothing while the boxes do not share their settings.
+ * box applies them by itself.
  */
 export function handOverSettings(view: View, fromBox: BoxId, toBox: BoxId): void {
-  if (!hasLevel(view, sharedSettingsFrom) || fromBox === toBox) return;
+  if (fromBox === toBox) return;
   for (const from of [fromBox, fileLayerOf(fromBox)]) {
     for (const [setting, { isOverride }] of Object.entries(entriesOf(view, from)))
       putSetting(view, toBox, { setting, from }, defined({ isOverride }));

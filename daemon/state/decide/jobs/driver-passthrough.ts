@@ -32,7 +32,6 @@ import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import type { QueueDriver } from "#domain/printers/queue-driver.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { driverCommandsFrom, hasLevel, originalsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { readTable, setTableEntry } from "#state/storage/tables.ts";
 import type { KeyReader, View } from "#state/storage/transaction-view.ts";
@@ -49,11 +48,9 @@ export const originalCommands: CommandTable<OriginalCommands> = {
 
 /** Checks the driver and the raw mode of a queue that is being set. */
 export function checkOriginals(
-  view: View,
   { driver, raw, printers }: Queue,
   change: Partial<Queue>,
 ): Refusal | undefined {
-  if ((change.driver || change.raw) && !hasLevel(view, originalsFrom)) return refuse("upgrade-under-way");
   if (driver && raw) return badInput("raw", "raw-or-driver");
   const foreignPrinter = change.driver
     ? change.driver.printers.find(({ name }) => !printers.includes(name))
@@ -183,16 +180,13 @@ export const checkLockedPrintKept = (
 ): Refusal | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
-/**
- * Returns a queue's driver with the current model of each printer that the driver is for. Its commands are
- * left out until every box can use them.
- */
-export function withPrinterModels(view: View, { commands, ...driver }: QueueDriver): QueueDriver {
+/** Returns a queue's driver with the current model of each printer that the driver is for. */
+export function withPrinterModels(view: View, driver: QueueDriver): QueueDriver {
   const printers = driver.printers.map(({ name }) => ({
     name,
     makeModel: view.get(keys.printer(name))?.capabilities?.makeModel ?? "",
   }));
-  return { ...driver, ...(hasLevel(view, driverCommandsFrom) ? defined({ commands }) : {}), printers };
+  return { ...driver, printers };
 }
 
 /** Replaces any earlier overrun of the same sender. */

@@ -17,15 +17,6 @@ import { isPool } from "#domain/printers/pool.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
-import {
-  attemptRowsFrom,
-  featureLevelOf,
-  hasLevel,
-  releaserNamesFrom,
-  reportFieldsFrom,
-  uncountedNewsFrom,
-  widerErasureFrom,
-} from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
@@ -146,7 +137,6 @@ export function appendJobRow(view: View, ending: Ending): void {
   const { department, activity, purse } = ending.attribution ?? unitsOfJob(view, job);
   const hasTitle =
     printed?.service || (owner && owner.visit === undefined && (printed?.impressions || printed?.charged));
-  const level = featureLevelOf(view.get(keys.meta));
   const typed = defined({
     namedActivity: activity === undefined ? job.activity : undefined,
     fields: job.fields,
@@ -172,12 +162,10 @@ export function appendJobRow(view: View, ending: Ending): void {
     ...(owner ? { user: owner.id, login: owner.login } : {}),
     ...defined({ activity, purse, reason }),
     ...typed,
-    ...(level >= widerErasureFrom && Object.keys(typed).length > 0 ? { erasableFields: true } : {}),
+    ...(Object.keys(typed).length > 0 ? { erasableFields: true } : {}),
     ...printed,
     ...defined({ offered: printed?.counted?.offered }),
-    ...(level >= reportFieldsFrom
-      ? { report: { ...defined({ department }), ...buildJobReport(view, owner, ending) } }
-      : {}),
+    report: { ...defined({ department }), ...buildJobReport(view, owner, ending) },
   });
 }
 
@@ -282,7 +270,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
         refunded,
         ...toStoppedFacts(releaser ? { ...paidBy, ...releaser } : paidBy, printed),
       });
-  } else if (printed?.restJob !== undefined && hasLevel(view, uncountedNewsFrom)) {
+  } else if (printed?.restJob !== undefined) {
     notifyUserAlways(view, owner, "refunded", {
       id: stopMessageId(id),
       title,
@@ -298,12 +286,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     });
   } else if (isLostWithSpoolBox(view, ending))
     notifyUserAlways(view, owner, "expired", { id: `${id} lost`, title, facts: { boxLost: 1 } });
-  else if (
-    ended === "canceled" &&
-    by.kind === "operator" &&
-    by.name !== owner.login &&
-    hasLevel(view, attemptRowsFrom)
-  )
+  else if (ended === "canceled" && by.kind === "operator" && by.name !== owner.login)
     notifyUserAlways(view, owner, "expired", {
       id: `${id} deleted`,
       title,
@@ -314,7 +297,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
 /** Names who printed a job for its owner. The name is empty for a key or the command line. */
 function toReleaserFacts(view: View, owner: User, { by, printed }: Ending): Message["facts"] {
   const isByOther = printed?.reservation && !printed.service && by.kind !== "box" && by.name !== owner.login;
-  if (!isByOther || !hasLevel(view, releaserNamesFrom)) return undefined;
+  if (!isByOther) return undefined;
   const releaser = userOfLogin(view, by.name);
   return { releasedBy: releaser ? releaser.name || releaser.login : "" };
 }

@@ -13,7 +13,6 @@ import { countSides, splitIntoBatches } from "#domain/jobs/options/output-order.
 import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { hasLevel, orderRestsFrom, restsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { ownerOfJob } from "../users.ts";
@@ -26,9 +25,8 @@ export function toResumableField(
   print: Pick<Reservation, "facts" | "ticket" | "original">,
   printer: PrinterName,
 ): Pick<Reservation, "resumable"> {
-  const { id, sender, order, document } = job;
+  const { id, sender, document } = job;
   if (!document || sender.user === undefined || restNumberOf(id) >= maxRests) return {};
-  if (!hasLevel(view, order === undefined ? restsFrom : orderRestsFrom)) return {};
   const capabilities = trustedCapabilities(view.get(keys.printer(printer)));
   return {
     resumable: {

@@ -26,15 +26,6 @@ import { isUserActive } from "#domain/people/user.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
-import {
-  addressUseFrom,
-  hasLevel,
-  memoryProblemFrom,
-  placeholderProblemsFrom,
-  reflowFrom,
-  senderAddressFrom,
-  senderStepsFrom,
-} from "#state/feature-levels.ts";
 import { rememberActivity } from "#state/money/activities.ts";
 import { findPurseOutsideActivities, type NamedAccount } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -52,7 +43,7 @@ import { notifyUser, removeJobMessages } from "../reports/notifications.ts";
 import { ownerOfJob } from "../users.ts";
 import { endJob, hasJobEnded } from "./job-ending.ts";
 import { checkPurseChoice } from "./job-purse.ts";
-import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
+import { checkOptionConflicts } from "./print-options.ts";
 import { disputeNameOf, type Teaching, teachName } from "./senders.ts";
 
 export interface JobCommands {
@@ -157,7 +148,7 @@ export function acceptJob(command: Command<"accept-job">, view: View): Job | Ref
   if (before) return before;
   if (hasJobEnded(view, command.job.id)) return notFound;
   const { tokenHash, ...sender } = command.job.sender;
-  const job = { ...command.job, sender: fitSenderToLevel(view, sender) };
+  const job = { ...command.job, sender };
   view.put(keys.job(job.id), job);
   if (tokenHash !== undefined) recordFirstUse(view, tokenHash, job.createdAt);
   return job;
@@ -166,16 +157,7 @@ export function acceptJob(command: Command<"accept-job">, view: View): Job | Ref
 /** Lets the page that made a personal address confirm that it works, at whichever box the job arrived. */
 function recordFirstUse(view: View, tokenHash: string, firstUsedAt: number): void {
   const token = view.get(keys.token(tokenHash));
-  if (token && token.firstUsedAt === undefined && hasLevel(view, addressUseFrom))
-    view.put(keys.token(tokenHash), { ...token, firstUsedAt });
-}
-
-/** Leaves out the fields of a sender that not every box of the cluster knows yet. */
-function fitSenderToLevel(view: View, sender: Sender): Sender {
-  if (hasLevel(view, senderStepsFrom)) return sender;
-  const { steps: _steps, ...withoutSteps } = sender;
-  const { notOwnersAddress: _relayed, boundUser: _claimant, ...oldest } = withoutSteps;
-  return hasLevel(view, senderAddressFrom) ? withoutSteps : oldest;
+  if (token && token.firstUsedAt === undefined) view.put(keys.token(tokenHash), { ...token, firstUsedAt });
 }
 
 const uncountableProblems: readonly (RefusalCode | undefined)[] = [
@@ -187,32 +169,12 @@ const uncountableProblems: readonly (RefusalCode | undefined)[] = [
   "document-unreadable",
 ];
 
-const placeholderProblems: readonly (RefusalCode | undefined)[] = [
-  "document-dynamic-form",
-  "document-portfolio",
-  "document-protected",
-];
-
-/** Replaces a problem that not every box of the cluster knows yet by one with the same remedy, and drops such facts. */
-function fitProblemToLevel(view: View, document: JobDocument): JobDocument {
-  if (document.facts?.reflow && !hasLevel(view, reflowFrom)) {
-    const { reflow: _, ...facts } = document.facts;
-    return { ...document, facts };
-  }
-  if (document.problem === "document-out-of-memory" && !hasLevel(view, memoryProblemFrom))
-    return { ...document, problem: "document-unreadable" };
-  return placeholderProblems.includes(document.problem) && !hasLevel(view, placeholderProblemsFrom)
-    ? { ...document, problem: "document-for-program" }
-    : document;
-}
-
 /** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
-  const inspected = fitProblemToLevel(view, command.document);
-  const { facts, problem: found, exceeds, pdf, ...document } = inspected;
+  const { facts, problem: found, exceeds, pdf, ...document } = command.document;
   // A raw queue or a tracked queue is allowed to print a document whose pages cannot be counted. That does
   // not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
@@ -228,7 +190,7 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
     ...job,
     ...(arrival
       ? { ticket: arrival.ticket, document: { ...document, ...kept, facts: arrival.facts } }
-      : { document: inspected }),
+      : { document: command.document }),
   });
   view.put(keys.job(job.id), described);
   const problem = arrival ? undefined : found;
@@ -250,8 +212,7 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
   if (!job) return notFound;
   if (!isHeld(job)) return refuseWhilePrinting(view, job);
   if (job.order !== undefined && command.by.kind !== "operator") return refuse("order-state");
-  const problem =
-    command.ticket && (validateTicket(command.ticket) ?? checkOptionsLevel(view, command.ticket));
+  const problem = command.ticket && validateTicket(command.ticket);
   if (problem) return problem;
   const fieldRefusal = command.fields && checkJobFieldValues(view.get(keys.jobFields) ?? [], command.fields);
   if (fieldRefusal) return fieldRefusal;
@@ -321,7 +282,7 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
   const { sender } = command;
   if (sender.user === undefined || !hasStrength(sender.strength, "bound")) return refuse("strength-too-low");
   if (!maySenderBe(job, sender.user, sender.address)) return refuse("account-authorization-failed");
-  const claimant = fitSenderToLevel(view, { ...sender, named: job.sender.named });
+  const claimant = { ...sender, named: job.sender.named };
   const claimed = saveWithOwner(command, view, { ...job, sender: claimant }, "job claimed");
   if (command.teaching && !("refused" in claimed)) teachName(view, claimed, command.teaching);
   return claimed;
@@ -349,13 +310,7 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   const strength = isTracked || !hasStrength(job.sender.strength, "bound") ? job.sender.strength : "named";
   const { boundUser: _claimant, ...sent } = job.sender;
   const steps = appendStep(sent.steps, "assigned");
-  const sender = fitSenderToLevel(view, {
-    ...sent,
-    user: command.user,
-    strength,
-    steps,
-    notOwnersAddress: true,
-  });
+  const sender: Sender = { ...sent, user: command.user, strength, steps, notOwnersAddress: true };
   const { unsent: _byItself, purse: _chosen, ...rest } = job;
   return saveWithOwner(command, view, { ...rest, sender }, "job assigned", command.reason, from);
 }

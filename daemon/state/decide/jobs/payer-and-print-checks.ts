@@ -28,7 +28,6 @@ import {
   queueAtPrinter,
 } from "#domain/printers/printing.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, orderPrintersFrom, questionsFrom } from "#state/feature-levels.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { chargesNothing, checkNamedAccount } from "#state/money/purse-choice.ts";
@@ -95,8 +94,7 @@ export function listPrintersOfJob(
 ): readonly PrinterName[] {
   const queue = view.get(keys.queue(job.queue));
   if (!queue) return [];
-  const mayLeave = mayLeaveQueue(queue) && hasLevel(view, questionsFrom);
-  if (!mayLeave || !readRuleBook(view)?.rules.some(({ action }) => action.do === "suggest"))
+  if (!mayLeaveQueue(queue) || !readRuleBook(view)?.rules.some(({ action }) => action.do === "suggest"))
     return queue.printers;
   const printers = new Set(queue.printers);
   const addNamedPrinter = ({ ruled, user }: RuledPrint): void => {
@@ -108,8 +106,8 @@ export function listPrintersOfJob(
 }
 
 /** The print room's staff choose the printer of an order, so its owner's queue does not limit them. */
-const mayPrintOrderAt = (view: TimedReader, { order }: Job, { raw }: Queue, { uri }: Printer): boolean =>
-  order !== undefined && !raw && !uri.startsWith("counted:") && hasLevel(view, orderPrintersFrom);
+const mayPrintOrderAt = ({ order }: Job, { raw }: Queue, { uri }: Printer): boolean =>
+  order !== undefined && !raw && !uri.startsWith("counted:");
 
 /** Checks that the document has been counted, and that the printer takes the job and has a price. */
 function findDocumentAndPrinter(
@@ -127,7 +125,7 @@ function findDocumentAndPrinter(
   if (!printer) return notFound("printer", printerName);
   if (
     !queue.printers.includes(printerName) &&
-    !mayPrintOrderAt(view, job, queue, printer) &&
+    !mayPrintOrderAt(job, queue, printer) &&
     !listPrintersOfJob(view, job, requested, engines).includes(printerName)
   )
     return refuse("printer-not-compatible", { name: printerName });
@@ -216,7 +214,7 @@ export function priceRelease(
   const way = planStampedWay(request, usual, { ruled, printer, prices });
   if ("refused" in way) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
-  const sizes = toSizeFields(view, request, way, { requested, printer, prices });
+  const sizes = toSizeFields(request, way, { requested, printer, prices });
   const total = { ...quoteDocument(facts, way.ticket, ruledPrices), ...sizes };
   if (total.impressions === 0) return refuse("document-empty");
   const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };

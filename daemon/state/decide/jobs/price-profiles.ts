@@ -12,7 +12,6 @@ import {
 import { plainPaper } from "#domain/jobs/options/print-options.ts";
 import { zero } from "#domain/money/money.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, largeFormatPricesFrom, printOptionsFrom, tariffsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -63,7 +62,7 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
     color,
     sizes: Object.fromEntries(factors.filter(([, factor]) => factor !== null)),
   };
-  const problem = validatePrices(prices) ?? checkOptionPrices(view, prices) ?? checkSizePrices(view, prices);
+  const problem = validatePrices(prices) ?? checkOptionPrices(prices) ?? checkSizePrices(prices);
   // A job whose paper type is `auto` names none, so this surcharge would never apply.
   if (change.paperTypes?.["auto"] !== undefined) return badInput("paperType", "plain-paper");
   if (problem) return problem;
@@ -83,26 +82,21 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   return profile;
 }
 
-/** The sizes whose factors boxes of every feature level apply. */
-const officeSizes: readonly string[] = ["a3", "a4", "a5", "letter", "other"];
-
-function checkSizePrices(view: View, { sizes, tariff, largeFormat }: Prices): Refusal | undefined {
+function checkSizePrices({ tariff, largeFormat }: Prices): Refusal | undefined {
   if (Math.min(largeFormat?.mono ?? 0, largeFormat?.color ?? 0, ...Object.values(tariff ?? {})) < 0)
     return badInput("price", "too-small", { n: 0 });
-  if (tariff && !hasLevel(view, tariffsFrom)) return refuse("upgrade-under-way");
-  const needsLevel = largeFormat || Object.keys(sizes).some((size) => !officeSizes.includes(size));
-  return needsLevel && !hasLevel(view, largeFormatPricesFrom) ? refuse("upgrade-under-way") : undefined;
+  return undefined;
 }
 
 const maxPricedPaperTypes = 64;
 
-function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
+function checkOptionPrices({ finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
   const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
   if (amounts.some((amount) => amount < 0)) return badInput("price", "too-small", { n: 0 });
   if (Object.keys(paperTypes).length > maxPricedPaperTypes)
     return badInput("paperType", "too-many", { n: maxPricedPaperTypes });
   if (Object.hasOwn(paperTypes, plainPaper)) return badInput("paperType", "plain-paper");
-  return amounts.length > 0 && !hasLevel(view, printOptionsFrom) ? refuse("upgrade-under-way") : undefined;
+  return undefined;
 }
 
 function pricesOf<P extends Partial<PriceProfile>>(

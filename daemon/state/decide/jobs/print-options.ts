@@ -1,14 +1,13 @@
 // Validates print options in a job's ticket and in a queue's defaults.
 import type { Ticket } from "#domain/jobs/document.ts";
 import { areCompatible, bindsSheets, finishesOf } from "#domain/jobs/options/finishings.ts";
-import { checkOptionValues, hasExactOptions } from "#domain/jobs/options/option-choices.ts";
+import { checkOptionValues } from "#domain/jobs/options/option-choices.ts";
 import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, printOptionsFrom } from "#state/feature-levels.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
-import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import type { View } from "#state/storage/transaction-view.ts";
 
 /** Refuses options that contradict each other. */
 export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
@@ -17,10 +16,6 @@ export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
   if (ticket.uncollated && finishes.some(bindsSheets)) return badInput("options", "uncollated-bound");
   return undefined;
 }
-
-/** Refuses options that a box on an older release would silently drop. */
-export const checkOptionsLevel = (view: KeyReader, ticket: Ticket): Refusal | undefined =>
-  hasExactOptions(ticket) && !hasLevel(view, printOptionsFrom) ? refuse("upgrade-under-way") : undefined;
 
 /**
  * Refuses a queue's default print options if none of the queue's printers supports them. The check is skipped
@@ -31,7 +26,6 @@ export function checkQueueDefaults(view: View, queue: Queue, before: Queue | und
   if (Object.keys(defaults).length === 0) return undefined;
   if (JSON.stringify([defaults, queue.printers]) === JSON.stringify([before?.defaults, before?.printers]))
     return undefined;
-  if (!hasLevel(view, printOptionsFrom)) return refuse("upgrade-under-way");
   const printers = queue.printers.map(
     (name) => view.get(keys.printer(name))?.capabilities ?? defaultCapabilities,
   );

@@ -23,7 +23,6 @@ import type { PrintUse } from "#domain/limits/quota.ts";
 import type { Attribution, CountedUse } from "#domain/limits/quota-usage.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { totalAmount } from "#domain/sum.ts";
-import { hasLevel, orderLossesFrom, orderPartsFrom } from "#state/feature-levels.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -87,7 +86,7 @@ export function endOrderOf(view: View, { order: id }: Pick<Job, "order">): void 
 /** Notes for the print room what a job's order has lost with a box. */
 export function noteLossOfOrder(view: View, job: Job, lost: NonNullable<PrintRoomOrder["lost"]>): void {
   const order = job.order && view.get(keys.order(job.order));
-  if (order && hasLevel(view, orderLossesFrom)) view.put(keys.order(order.id), { ...order, lost });
+  if (order) view.put(keys.order(order.id), { ...order, lost });
 }
 
 /** Finds the order that a print made. Earlier releases did not name it, but reserved nothing for its print. */
@@ -120,7 +119,7 @@ export function chargePrintedOrder(
   const part = partOfOrder(order, quote, printed);
   if (printed.impressions >= quote.impressions) return chargeRestOfOrder(view, order, reservation, part);
   // Two boxes that were apart may both have printed the first pages.
-  if ((order.charged && isFirstPart(job)) || !hasLevel(view, orderPartsFrom)) return { charged: zero };
+  if (order.charged && isFirstPart(job)) return { charged: zero };
   const profile = order.charged ?? reservation.profile;
   const charged = { ...addOrderParts(part, order.charged), vat: profile.vat ?? 0 };
   const { holds, quotas } = holdsOfOrder(order);

@@ -19,7 +19,6 @@ import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
-import { keepsQuotaUsage } from "#state/limits/quota-usage.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { checkActivityChosen } from "#state/money/purse-choice.ts";
 import { evenPrices, priceOrder } from "#state/prices/order-pricing.ts";
@@ -205,16 +204,13 @@ export function answerOrder(command: Command<"answer-order">, view: View): Print
   if (refused) return refused;
   const quoted = priceOrder(view, order, person, chosen);
   if (isRefusal(quoted)) return quoted;
-  const skipsQuotas = !keepsQuotaUsage(view);
-  const decided = holdPages(view, quoted, { ...command, skipsQuotas }, ({ quote: { total } }) =>
+  const decided = holdPages(view, quoted, command, ({ quote: { total } }) =>
     (command.shown ?? total) === total ? undefined : refuse("price-changed", { total }),
   );
   if (isRefusal(decided)) return decided;
   const { impressions, impressionsColor, sheets, offered } = decided.priced.quote;
   const { attribution, quotas } = decided.held;
-  const counted = skipsQuotas
-    ? {}
-    : defined({ attribution, quotas, pages: { impressions, impressionsColor, sheets } });
+  const counted = defined({ attribution, quotas, pages: { impressions, impressionsColor, sheets } });
   return putOrder(view, { ...order, ...toOfferedField(offered?.use), ...counted }, "accepted");
 }
 

@@ -14,7 +14,6 @@ import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
-import { attemptRowsFrom, hasLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 
@@ -33,7 +32,6 @@ interface RefusedAttempt {
 const maxRowsPerDay = 10;
 
 export function appendRefusal(view: View, by: Actor, refused: RefusedAttempt): void {
-  if (!hasLevel(view, attemptRowsFrom)) return;
   const { user, job = user, printer, refusal } = refused;
   const day = `refusal.${job}.${Math.floor(view.at / dayMs)}`;
   for (let nth = 0; nth < maxRowsPerDay; nth += 1) {
@@ -69,8 +67,7 @@ export function appendStop(
   { evidence }: Pick<Settlement, "evidence">,
 ): void {
   const { user } = job.sender;
-  if (user === undefined || !hasLevel(view, attemptRowsFrom) || (job.unsent && reservation.by.kind === "box"))
-    return;
+  if (user === undefined || (job.unsent && reservation.by.kind === "box")) return;
   const { reasons = [], stoppedBy } = evidence;
   view.append(`stop.${reservation.id}`, {
     kind: "attempt",

@@ -23,7 +23,6 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type Saving, savingOf } from "#domain/reports/saving.ts";
-import { hasLevel, reservedAheadFrom } from "#state/feature-levels.ts";
 import { chargesNothing } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -240,7 +239,6 @@ function checkQuoteUnchanged(
 
 function checkAttempt(view: View, job: Job, command: Command<"reserve">): Refusal | undefined {
   if (job.reservation !== undefined || !isHeld(job) || job.heldByClient) return refuse("job-not-possible");
-  if (command.ahead && !hasLevel(view, reservedAheadFrom)) return refuse("upgrade-under-way");
   if (isPendingDeletion(job, view.at)) return refuse("job-not-found");
   if (job.order !== undefined && !isAccepted(view, job.order, command.by)) return refuse("order-state");
   if (job.attempt >= maxAttempts) return refuse("job-not-possible");

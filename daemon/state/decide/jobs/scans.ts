@@ -14,7 +14,6 @@ import {
   type ScanChoices,
 } from "#domain/jobs/scans/scan-preferences.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, searchableScansFrom, widerDirectoriesFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -40,24 +39,18 @@ export const scanCommands: CommandTable<ScanCommands> = {
 
 type Command<N extends keyof ScanCommands> = CommandOf<ScanCommands, N>;
 
-function checkFolder(view: View, { path, servers = [] }: ScanFolder): Refusal | undefined {
+function checkFolder({ path, servers = [] }: ScanFolder): Refusal | undefined {
   if (!isScanPath(path)) return badInput("path", "share");
   if (!isHomePath(path)) return undefined;
-  if (!hasLevel(view, widerDirectoriesFrom)) return refuse("upgrade-under-way");
   return servers.length === 0 ? badInput("servers", "home-servers") : undefined;
 }
-
-const needsNewerBoxes = ({ to, groups = {}, searchable, cloudServers, recipients }: Scanning): boolean =>
-  [to, ...Object.values(groups)].includes("cloud") ||
-  [searchable, cloudServers, recipients].some((field) => field !== undefined);
 
 function setScanning(command: Command<"set-scanning">, view: View): Scanning | Refusal {
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;
   if (scanning.scanners.length > maxScanners) return badInput("scanners", "too-many", { n: maxScanners });
-  if (needsNewerBoxes(scanning) && !hasLevel(view, searchableScansFrom)) return refuse("upgrade-under-way");
-  const unusable = scanning.folder && checkFolder(view, scanning.folder);
+  const unusable = scanning.folder && checkFolder(scanning.folder);
   if (unusable) return unusable;
   for (const { name, terminal } of scanning.scanners) {
     if (!isName(name)) return badInput("scanner", "name");

@@ -5,7 +5,6 @@ import type { JobId, ReservationId, UserId } from "#domain/ids.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { hashId } from "#domain/jobs/watermark.ts";
-import { hasLevel, secondPrintsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { findJobEndRow, toJobOfRow } from "./job-ending.ts";
@@ -24,8 +23,8 @@ function findSentJob(view: View, id: JobId): Parameters<typeof toJobOfRow>[1] | 
 }
 
 /**
- * Stores the job of a second print, which the caller then ends, and returns its ids. Returns undefined below its
- * feature level, or if the cluster never had the job. The print then has only a `standalone` charge.
+ * Stores the job of a second print, which the caller then ends, and returns its ids. Returns undefined if the
+ * cluster never had the job. The print then has only a `standalone` charge.
  */
 export function openSecondPrint(
   view: View,
@@ -34,7 +33,7 @@ export function openSecondPrint(
 ): Print | undefined {
   // If a second print stopped, only the box that made it had its rest.
   const first = findSentJob(view, print.job) ?? findSentJob(view, firstPartOf(print.job));
-  if (!first || !hasLevel(view, secondPrintsFrom)) return undefined;
+  if (!first) return undefined;
   const ids = toSecondPrintIds(print);
   const user = payer ?? first.user;
   // The job may have been given to another person during the outage, or its owner erased.

@@ -1,12 +1,9 @@
-// Decides what the box remembers about senders, and takes jobs from people who did not send them.
-import { parseAddressRange } from "#domain/access/address-range.ts";
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { type Job, mayDisown, type Sender, waitingReasons } from "#domain/jobs/job.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { foldSentName, maxTaughtNames, type TaughtName } from "#domain/jobs/taught-name.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, senderStepsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -17,9 +14,6 @@ export interface SenderCommands {
   "remove-taught-name": { input: { user: UserId; taught: JobId }; answer: Done };
   /** The owner of a job says that it is not theirs. It waits for a claim or the desk. */
   "disown-job": { input: { job: JobId; user: UserId }; answer: Done };
-  /** Only boxes of feature level 4 send this and the next. `jobs` are those that they gave out by a wrong guess. */
-  "doubt-taught-name": { input: { user: UserId; taught: JobId; jobs?: readonly JobId[] }; answer: Done };
-  "notice-shared-address": { input: { address: string; jobs: readonly JobId[] }; answer: Done };
   "correct-shared-address": { input: { address: string; shared: boolean }; answer: Done };
 }
 
@@ -32,8 +26,6 @@ export const senderCommands: CommandTable<SenderCommands> = {
     offline: "journal-if-job-here",
     repeat: "by-id",
   },
-  "doubt-taught-name": { decide: doubtTaughtName, ...usualRules.anyBox("administrator") },
-  "notice-shared-address": { decide: noticeSharedAddress, ...usualRules.anyBox("administrator") },
   "correct-shared-address": {
     decide: correctSharedAddress,
     ...usualRules.operator("settings.change"),
@@ -43,7 +35,7 @@ export const senderCommands: CommandTable<SenderCommands> = {
 type Command<N extends keyof SenderCommands> = CommandOf<SenderCommands, N>;
 
 /** What a claim says about the name of its job. */
-export type Teaching = Pick<TaughtName, "sessionSince" | "namesakes" | "holds">;
+export type Teaching = Pick<TaughtName, "holds">;
 
 const namesOf = (view: View, user: UserId): readonly TaughtName[] =>
   view.get(keys.taughtNames(user))?.names ?? [];
@@ -55,25 +47,17 @@ function saveNames(view: View, user: UserId, names: readonly TaughtName[]): void
 }
 
 /** Lets the owner of a job that was just claimed teach its name. */
-export function teachName(
-  view: View,
-  { id, sender }: Job,
-  { sessionSince, namesakes, holds }: Teaching,
-): void {
+export function teachName(view: View, { id, sender }: Job, { holds }: Teaching): void {
   const { user, named, address } = sender;
-  if (user === undefined || !hasLevel(view, senderStepsFrom)) return;
-  const taught = { id, named, address, at: view.at, sessionSince, namesakes, holds };
-  saveNames(view, user, [...namesOf(view, user), taught]);
+  if (user === undefined) return;
+  saveNames(view, user, [...namesOf(view, user), { id, named, address, at: view.at, holds }]);
 }
 
 /** Ends a taught name that led a job to the wrong person. It stays stored, so that no claim teaches it again. */
 export function disputeNameOf(view: View, { user, named }: Sender): void {
-  if (user !== undefined)
-    disputeNames(view, user, (each) => foldSentName(each.named) === foldSentName(named));
-}
-
-function disputeNames(view: View, user: UserId, isWrong: (taught: TaughtName) => boolean): void {
-  const dispute = (each: TaughtName): TaughtName => (isWrong(each) ? { ...each, holds: "with-page" } : each);
+  if (user === undefined) return;
+  const dispute = (each: TaughtName): TaughtName =>
+    foldSentName(each.named) === foldSentName(named) ? { ...each, holds: "with-page" } : each;
   saveNames(view, user, namesOf(view, user).map(dispute));
 }
 
@@ -82,7 +66,8 @@ export function disownJob(command: Command<"disown-job">, view: View): Done | Re
   if (job?.sender.user !== command.user) return refuse("job-not-found");
   if (!mayDisown(job)) return refuse("job-not-possible");
   disputeNameOf(view, job.sender);
-  removeOwner(view, job, "disowned");
+  removeOwner(view, job);
+  removeJobMessages(view, command.user, job.id);
   appendAuditRow(
     view,
     command,
@@ -103,41 +88,8 @@ function removeTaughtName(command: Command<"remove-taught-name">, view: View): D
   return done;
 }
 
-function doubtTaughtName({ user, taught, jobs = [] }: Command<"doubt-taught-name">, view: View): Done {
-  disputeNames(view, user, ({ id }) => id === taught);
-  for (const id of jobs) {
-    const job = view.get(keys.job(id));
-    if (job?.sender.user === user && job.sender.steps?.at(-1) === "taught")
-      removeOwner(view, job, "taken-back");
-  }
-  return done;
-}
-
-function noticeSharedAddress(
-  { address, jobs }: Command<"notice-shared-address">,
-  view: View,
-): Done | Refusal {
-  if (!parseAddressRange(address.replace(/%.*$/, ""))) return refuse("network-range", { name: address });
-  const before = view.get(keys.noticedAddress(address));
-  if (before?.shared === false) return done;
-  view.put(keys.noticedAddress(address), {
-    address,
-    since: view.at,
-    ...before,
-    lastAt: view.at,
-    shared: true,
-  });
-  for (const id of jobs) {
-    const job = view.get(keys.job(id));
-    const wasGuessed = ["open-page-only", "recognised"].includes(job?.sender.steps?.at(-1) ?? "");
-    if (job?.sender.address === address && wasGuessed) removeOwner(view, job, "taken-back");
-  }
-  return done;
-}
-
-function removeOwner(view: View, job: Job, step: "disowned" | "taken-back"): void {
-  const { user, steps, visit: _visit, ...sent } = job.sender;
-  if (user === undefined || !mayDisown(job)) return;
+function removeOwner(view: View, job: Job): void {
+  const { user: _owner, steps, visit: _visit, ...sent } = job.sender;
   const strength = sent.named === "" ? "none" : "named";
   const {
     purse: _chosen,
@@ -147,9 +99,8 @@ function removeOwner(view: View, job: Job, step: "disowned" | "taken-back"): voi
     leaving: _undoable,
     ...kept
   } = job;
-  const unowned: Job = { ...kept, sender: { ...sent, strength, steps: appendStep(steps, step) } };
+  const unowned: Job = { ...kept, sender: { ...sent, strength, steps: appendStep(steps, "disowned") } };
   view.put(keys.job(job.id), { ...unowned, reasons: waitingReasons(unowned) });
-  removeJobMessages(view, user, job.id);
 }
 
 function correctSharedAddress(command: Command<"correct-shared-address">, view: View): Done | Refusal {

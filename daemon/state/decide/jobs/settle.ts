@@ -24,7 +24,6 @@ import { countingOf } from "#domain/printers/printing.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { savingsOfPart } from "#domain/reports/saving.ts";
 import { totalAmount } from "#domain/sum.ts";
-import { freePaperFrom, hasLevel, saltedRowsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { Stamp, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done } from "../command-table.ts";
@@ -122,11 +121,9 @@ const jobOf = (view: View, reservation: Reservation): Job | undefined => {
 
 /** Paper that was printed but not charged, for comparing the ledger with the printer's lifetime counter. */
 function toFreePaperFields(
-  view: View,
   job: Job,
   { reservation, settlement }: EndedReservation,
 ): Pick<JobRow, "blankBacks" | "uncounted" | "lockedPrint" | "coverSheetAt"> {
-  if (!hasLevel(view, freePaperFrom)) return {};
   const { facts, ticket, settler } = reservation;
   const backs = hasBlankBacks(facts, ticket)
     ? "drawn"
@@ -196,10 +193,10 @@ function bookPrint(
         impressionsColor,
         ...(impressions < reservation.quote.impressions ? { expected: reservation.quote.impressions } : {}),
         sheets,
-        ...toFreePaperFields(view, job, { reservation, settlement }),
+        ...toFreePaperFields(job, { reservation, settlement }),
         ...paid,
         ...(refunded > 0 ? { refunded } : {}),
-        ...withoutStopper(view, evidence),
+        ...withoutStopper(evidence),
         ...(reservation.quote.ruled?.watermark ? { watermarked: true } : {}),
         verified,
         // A dead box may yet report its pages, which then get a row of their own.
@@ -238,9 +235,9 @@ function chargeRelease(view: View, reservation: Reservation, settlement: Settlem
 }
 
 /** `evidence` is covered by the ledger's hashes for ever, whereas a name in `stopper` can be erased. */
-function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
+function withoutStopper(evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
   const { stoppedBy } = evidence;
-  if (!stoppedBy || !hasLevel(view, saltedRowsFrom)) return { evidence };
+  if (!stoppedBy) return { evidence };
   return { evidence: { ...evidence, stoppedBy: { ...stoppedBy, name: "" } }, stopper: stoppedBy.name };
 }
 

@@ -9,9 +9,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { fittedSlidesFrom, hasLevel, sizeChangesFrom } from "#state/feature-levels.ts";
 import { findSizeQuestion } from "#state/release/size-question.ts";
-import type { KeyReader } from "#state/storage/transaction-view.ts";
 import type { PrintWay, WayRequest } from "./driver-passthrough.ts";
 
 interface PrintAtPrinter {
@@ -22,18 +20,13 @@ interface PrintAtPrinter {
 
 /** Returns the fields of a quote that describe changed sizes. A tracked queue holds no job back for them. */
 export function toSizeFields(
-  view: KeyReader,
   { facts, format, queue }: WayRequest,
   { ticket, making, original }: PrintWay,
   { requested, printer: { capabilities }, prices }: PrintAtPrinter,
 ): Pick<Quote, "resized" | "asksSize"> {
   if (original) return {};
-  const fitsSlides = hasLevel(view, fittedSlidesFrom);
-  const fields = describeResizing(
-    { requested, ticket, making, facts, format, capabilities, fitsSlides },
-    prices,
-  );
-  if (!fields.resized || !hasLevel(view, sizeChangesFrom)) return {};
+  const fields = describeResizing({ requested, ticket, making, facts, format, capabilities }, prices);
+  if (!fields.resized) return {};
   return queue.mode === "tracked" ? { resized: fields.resized } : fields;
 }
 

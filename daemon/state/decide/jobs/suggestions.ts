@@ -6,7 +6,6 @@ import type { Job } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { hasLevel, questionsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { TimedReader } from "#state/storage/transaction-view.ts";
 import { type PricedJob, priceRelease } from "./payer-and-print-checks.ts";
@@ -19,7 +18,7 @@ export function findSuggestion(
   engines: readonly ConversionEngine[] | undefined,
 ): (Suggestion & { readonly printer: PrinterName }) | undefined {
   const printer = quote.ruled?.suggested && view.get(keys.printer(quote.ruled.suggested));
-  if (!printer || !payer || !hasLevel(view, questionsFrom)) return undefined;
+  if (!printer || !payer) return undefined;
   const other = priceRelease(view, job, printer.name, job.ticket, engines);
   if (isRefusal(other) || other.quote.asksSize || other.quote.ruled?.approvers) return undefined;
   const saved = quote.total - other.quote.total;

@@ -10,7 +10,6 @@ import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { actsAsHead } from "#state/access/trusted-credentials.ts";
-import { hasLevel, optionalActivitiesFrom } from "#state/feature-levels.ts";
 import {
   belongsToUnit,
   budgetOf,
@@ -87,7 +86,7 @@ function setBudgetMember(command: Command, view: View): Done | Refusal {
 
 /** Adds a budget's activity to a person's own, and has them asked, or takes it away unless a source gives it. */
 function saveActivity(view: View, member: User, owner: BudgetOwner, isMember: boolean): User {
-  if (owner.kind !== "activity" || !hasLevel(view, optionalActivitiesFrom)) return member;
+  if (owner.kind !== "activity") return member;
   if (isMember) {
     if (belongsToUnit(view, member, owner)) return member;
     const asks = needsAsking(view, member, owner) && { asksActivity: true };

@@ -13,7 +13,6 @@ import { availableCredit, spendableCredit } from "#domain/money/account.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { budgetGroupsFrom, budgetSharesFrom, hasLevel } from "#state/feature-levels.ts";
 import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -99,10 +98,8 @@ export function setBudget(command: Command<"set-budget">, view: View): Budget | 
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
   const invalid = validateChange(change);
   if (invalid) return invalid;
-  if (change.share && !hasLevel(view, budgetSharesFrom)) return refuse("upgrade-under-way");
   // An activity's budget pays for all of the activity's members, so it cannot be kept for some groups.
   if (change.groups && owner.kind === "activity") return refuse("bad-input", { field: "groups" });
-  if (change.groups && !hasLevel(view, budgetGroupsFrom)) return refuse("upgrade-under-way");
   // What was due under the former terms is booked by those terms.
   bookDueRefill(view, id);
   const { pays, groups, unlimited, code, refill, share, warnBelow, ...kept } = {

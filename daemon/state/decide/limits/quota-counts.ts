@@ -27,7 +27,6 @@ import {
 import { postAmount, unreserve } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
-import { hasLevel, placeTimeFrom } from "#state/feature-levels.ts";
 import { quotaUsageOf, storedQuotaAccount } from "#state/limits/quota-usage.ts";
 import {
   type CountedLimit,
@@ -46,8 +45,8 @@ export const isSameOwner = (a: QuotaOwner, b: QuotaOwner): boolean =>
 /** Stores a quota account and records it as its owner's current one. */
 export function saveQuotaAccount(view: View, account: QuotaAccount): void {
   const parts = parseQuotaAccountId(account.id);
-  const usage = parts && quotaUsageOf(view, view.today, parts.owner, zoneOfOwner(view, parts.owner));
-  if (parts && usage) {
+  if (parts) {
+    const usage = quotaUsageOf(view, view.today, parts.owner, zoneOfOwner(view, parts.owner));
     const key = keys.quotaUsage(parts.owner);
     if (view.get(key)?.accounts[parts.unit] !== account.id)
       view.put(key, { ...usage, accounts: { ...usage.accounts, [parts.unit]: account.id } });
@@ -125,13 +124,9 @@ export function recordQuotaUse(view: View, job: CountedUse): void {
   for (const counted of job.quotas) {
     const zone = zoneOfOwner(view, counted.owner);
     const usage = quotaUsageOf(view, view.today, counted.owner, zone);
-    if (!usage) continue;
     const after = addUse(usage, counted, job, calendarOf(view));
     const isNewDay = after.periods.day?.first !== usage.periods.day?.first;
-    view.put(
-      keys.quotaUsage(counted.owner),
-      isNewDay && hasLevel(view, placeTimeFrom) ? { ...after, zone } : after,
-    );
+    view.put(keys.quotaUsage(counted.owner), isNewDay ? { ...after, zone } : after);
   }
 }
 

@@ -6,7 +6,6 @@ import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import {
   immediateTerms,
-  isEverybody,
   type Quota,
   type QuotaOwner,
   quotaDayAt,
@@ -20,7 +19,6 @@ import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { everybodyQuotaFrom, hasLevel, offeredPagesFrom } from "#state/feature-levels.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import {
   type CountedLimit,
@@ -66,13 +64,10 @@ export function setQuota(command: Command<"set-quota">, view: View): Quota | Ref
     return notFound("user", owner.name);
   if (Object.values(limits).some((limit) => !Number.isSafeInteger(limit) || limit < 0))
     return badInput("limit", "too-small", { n: 0 });
-  if (rest.offered && !hasLevel(view, offeredPagesFrom)) return refuse("upgrade-under-way");
   const { sheets: _sheets, now: _now, offered: _offered, ...carriedOver } = before ?? {};
   const changed: Quota = { ...carriedOver, owner, limits, ...rest, version: nextVersion(before) };
   const quota = { ...changed, immediate: immediateTerms(before, changed, view.at) };
   const isNone = Object.keys(limits).length === 0;
-  if (!isNone && isEverybody(owner) && !hasLevel(view, everybodyQuotaFrom))
-    return refuse("upgrade-under-way");
   if (owner.kind === "group")
     setTableEntry(view, "group-quotas", foldForSearch(owner.name), isNone ? undefined : quota);
   else if (!isNone) view.put(keys.quota(owner.kind, owner.name), quota);
@@ -108,11 +103,10 @@ function resetQuota(command: Command<"reset-quota">, view: View): Done | Refusal
   for (const unit of quotaUnits) {
     const { span } = limits.find((each) => each.unit === unit)?.quota ?? main;
     const usage = quotaUsageOf(view, view.today, owner, main.zone);
-    if (usage)
-      view.put(
-        keys.quotaUsage(owner),
-        forgetUse(usage, unit, span, quotaDayAt(main, view.today), calendarOf(view)),
-      );
+    view.put(
+      keys.quotaUsage(owner),
+      forgetUse(usage, unit, span, quotaDayAt(main, view.today), calendarOf(view)),
+    );
   }
   appendAuditRow(view, command, "quota reset", nameOf(view, owner));
   return done;

@@ -7,7 +7,6 @@ import { isLabelledConfidential, type Job } from "#domain/jobs/job.ts";
 import { judgeRight, type PrinterFunction } from "#domain/limits/access-right.ts";
 import { toLocalTime } from "#domain/limits/opening-hours.ts";
 import {
-  levelOfRule,
   maxRules,
   type Rule,
   type RuleBook,
@@ -21,7 +20,6 @@ import type { User } from "#domain/people/user.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, namingTimesFrom } from "#state/feature-levels.ts";
 import { checkApproversExist, keepNamingTimes } from "#state/limits/print-approvers.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
@@ -50,13 +48,11 @@ function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): Ru
   const before = readRuleBook(view);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
   if (command.rules.length > maxRules) return badInput("rules", "too-many", { n: maxRules });
-  if (!hasLevel(view, Math.max(0, ...command.rules.map(levelOfRule)))) return refuse("upgrade-under-way");
   const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
   if (unknown) return unknown;
   const version = nextVersion(before);
   const { namedAt: _earlier, ...kept }: Partial<RuleBook> = before ?? {};
-  const namedAt =
-    before && hasLevel(view, namingTimesFrom) ? keepNamingTimes(view, command.rules, before) : undefined;
+  const namedAt = before && keepNamingTimes(view, command.rules, before);
   const book = {
     ...kept,
     ...defined({ namedAt }),

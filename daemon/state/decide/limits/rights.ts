@@ -14,7 +14,6 @@ import {
 import { entryOf } from "#domain/people/group-nesting.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, neverRightsFrom } from "#state/feature-levels.ts";
 import { putRightsRow, readRightsOf, readRightsRow } from "#state/limits/rights.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -75,8 +74,6 @@ function changeRow(
   names: readonly string[],
 ): GroupRights | Refusal {
   const { group, ticks } = command;
-  if (Object.values(ticks).includes("never") && !hasLevel(view, neverRightsFrom))
-    return refuse("upgrade-under-way");
   const stored = readRightsRow(view, group);
   const row = stored ?? { all: {} };
   const cells: [string, Ticks][] = [];

@@ -42,7 +42,6 @@ import {
 } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, ownerlessChargesFrom } from "#state/feature-levels.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
 import { copierNamed, priceCopies } from "#state/prices/copy-pricing.ts";
@@ -170,7 +169,6 @@ function findSource(command: Command, view: View): Source | Refusal {
 
 /** Prices and counts nobody's pages as if the person had made them on that day, at the establishment's expense. */
 function judgeAsOwn(command: Command, view: View, job: JobRow): Pick<Source, "rows" | "lines"> | Refusal {
-  if (!hasLevel(view, ownerlessChargesFrom)) return refuse("upgrade-under-way");
   // Naming a job's owner and ending its review go beyond the right to refund.
   const operator = findOperator(view, command.by);
   if (operator !== "unlimited" && !(operator && hasPermissionSomewhere(operator, "jobs.change")))

@@ -17,7 +17,6 @@ import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { copyRecallsFrom, hasLevel } from "#state/feature-levels.ts";
 import { listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { describeShare, listShareAccounts } from "#state/limits/remaining-quota.ts";
 import { unitOfBudget } from "#state/money/budgets.ts";
@@ -39,8 +38,6 @@ export interface HoldRequest extends AfterRecall {
   readonly shown?: Money;
   /** Who asks. By default the person themselves. */
   readonly by?: Actor;
-  /** Set for an order that a box below feature level 3 may end, which would not free its quotas. */
-  readonly skipsQuotas?: boolean;
 }
 
 export interface HeldPages<P extends PricedPages> {
@@ -71,7 +68,7 @@ export function holdPages<P extends PricedPages>(
   const holds = holdInPurse(view, payer, priced, request);
   // A tracked queue records a job that its budget cannot pay, and charges nobody.
   const charged = purse === "establishment" || (!isRefusal(holds) && holds.length > 0) ? purse : undefined;
-  const quotas = request.skipsQuotas ? [] : holdQuotas(view, payer, priced, charged);
+  const quotas = holdQuotas(view, payer, priced, charged);
   if (isRefusal(quotas)) return quotas;
   if (isRefusal(holds)) return drawn === undefined ? holds : withSpendableHere(holds, priced);
   const attribution = buildAttribution(view, payer, activity, quotas, charged);
@@ -162,7 +159,7 @@ function checkAtHand(
   { payer, quote, planned }: PricedPages,
   { recalled }: AfterRecall,
 ): Refusal | undefined {
-  if (!payer || recalled || view.isAlone || !hasLevel(view, copyRecallsFrom)) return undefined;
+  if (!payer || recalled || view.isAlone) return undefined;
   const lent = planned ? listLentOffers(planned) : [];
   const account = openPurse(view, payer, quote.purse);
   if (account?.limited && account.allowances > 0 && quote.total > spendableCredit(account))

@@ -25,7 +25,6 @@ import type { Payment, PaymentContract, PaymentState } from "#domain/money/payme
 import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, reinstatementsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -256,7 +255,6 @@ export function reversePayment(
     (command.isRest && amount > freeOwnBalance(account))
   )
     return refuse("changed-meanwhile", { kind: "payment", name: paymentId });
-  if (amount < 0 && !hasLevel(view, reinstatementsFrom)) return refuse("upgrade-under-way");
   const before = bookDueGrants(view, user, account);
   const after = postAmount(before, money(-amount), "own");
   const vat = taxReversal(view, {
@@ -296,11 +294,10 @@ export function reversePayment(
 function confirmReversed(view: View, payment: Payment, total: Money): Refusal | undefined {
   if (total !== (payment.reversed ?? 0))
     return refuse("changed-meanwhile", { kind: "payment", name: payment.id });
-  if (hasLevel(view, reinstatementsFrom))
-    view.put(keys.paid(payment.user, payment.id), {
-      ...payment,
-      confirmations: (payment.confirmations ?? 0) + 1,
-    });
+  view.put(keys.paid(payment.user, payment.id), {
+    ...payment,
+    confirmations: (payment.confirmations ?? 0) + 1,
+  });
   return undefined;
 }
 

@@ -4,7 +4,6 @@ import { type OrderId, type ReservationId, refundCommandId, rowId, type UserId }
 import type { Money } from "#domain/money/money.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, pageRefundsFrom, requestColorFrom } from "#state/feature-levels.ts";
 import { toPurseFacts } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -66,13 +65,7 @@ function decideRefund(command: Command<"decide-refund">, view: View): RefundRequ
   if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const isGranted = amount > 0 || granted === true;
   if (isGranted) {
-    // Pass `pages` only once every box supports it. Until then, the number of refunded pages is derived from
-    // the refunded amount.
-    const size = defined({
-      pages: hasLevel(view, pageRefundsFrom) ? pages : undefined,
-      colorPages: hasLevel(view, requestColorFrom) ? command.colorPages : undefined,
-      order,
-    });
+    const size = defined({ pages, colorPages: command.colorPages, order });
     const refundCommand: CommandOf<RefundCommands, "refund"> = {
       name: "refund",
       by,

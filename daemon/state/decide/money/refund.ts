@@ -49,7 +49,6 @@ import {
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, pageRefundsFrom } from "#state/feature-levels.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
 import { mayPrintFor } from "#state/money/activities.ts";
@@ -109,7 +108,7 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
   const refundable = refundableOf(rows);
   if (!refundable || id !== refundCommandId(reservation)) return refuse("job-not-possible");
   const pages = refundedPages(refundable, command);
-  const refused = validateRefundSize(command, refundable, pages) ?? checkRefundLevel(view, command);
+  const refused = validateRefundSize(command, refundable, pages);
   if (refused) return refused;
   const counted = countedUseOf(view, rows);
   const use = counted ? refundedUse(counted, rows, refundable, { ...pages, amount }) : noUse;
@@ -173,15 +172,6 @@ function validateRefundSize(
   if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
     return badInput("colorPages", "too-small", { n: minColor });
   return undefined;
-}
-
-/** An older box would see only the money of a page refund, and would not find the charge of an order. */
-function checkRefundLevel(
-  view: View,
-  { amount, pages, colorPages, order }: Command<"refund">,
-): Refusal | undefined {
-  const isNew = amount === 0 || pages !== undefined || colorPages !== undefined || order !== undefined;
-  return isNew && !hasLevel(view, pageRefundsFrom) ? refuse("upgrade-under-way") : undefined;
 }
 
 /**

@@ -1,7 +1,6 @@
 // Counts what each person has paid into an observer's payment device, and so may get back from it.
 import type { TillName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
-import { hasLevel, observerChangeFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { isObserverBox } from "../boxes/observers.ts";
@@ -13,7 +12,7 @@ const maxPayers = 5;
 export function findOwnMachine(view: View, name: TillName) {
   const till = view.get(keys.till(name));
   const isOwn = till?.automatic && till.box === view.box && isObserverBox(view);
-  return isOwn && hasLevel(view, observerChangeFrom) ? tillStateOf(view, name) : undefined;
+  return isOwn ? tillStateOf(view, name) : undefined;
 }
 
 /** Adds a payment to what its payer can get back. Change has a negative `amount`. */

@@ -13,7 +13,6 @@ import {
   type TaxedCredit,
 } from "#domain/money/taxed-credit.ts";
 import { negateVat, paymentRateAt, rateOfUnrecordedDebts, type Vat } from "#domain/money/vat.ts";
-import { hasLevel, taxedDebtsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 
@@ -21,9 +20,6 @@ type Parts = readonly CreditPart[];
 
 /** The record begins when the VAT rule first changes, because until then all money is taxed alike. */
 export const tracksCreditParts = (view: View): boolean => view.get(keys.vat)?.earlier !== undefined;
-
-export const tracksDebtParts = (view: View): boolean =>
-  tracksCreditParts(view) && hasLevel(view, taxedDebtsFrom);
 
 /** Returns a slice of the user's own money, measured from its newest part. */
 export const sliceCredit = (view: View, user: UserId, from: number, to: number): Parts =>
@@ -68,7 +64,7 @@ export function addDebt(view: View, user: UserId, part: CreditPart): void {
 
 /** Records that the oldest `amount` of the user's debt is about to be written off. */
 export function markWrittenOff(view: View, user: UserId, amount: Money): void {
-  if (!tracksDebtParts(view)) return;
+  if (!tracksCreditParts(view)) return;
   const oldestFirst = listDebts(view, user).toReversed();
   addParts(view, user, "writtenOff", sliceCreditParts(oldestFirst, 0, amount, undefined));
 }
@@ -92,7 +88,7 @@ function listDebts(view: View, user: UserId, unrecorded?: CreditPart): Parts {
 
 /** A cut-off box knows only what was lent to it, so debts are recorded when its journal is booked. */
 function findTrackedAccount(view: View, user: UserId): Account | undefined {
-  const account = tracksDebtParts(view) ? view.get(keys.account(userAccount(user))) : undefined;
+  const account = tracksCreditParts(view) ? view.get(keys.account(userAccount(user))) : undefined;
   return account?.lent ? undefined : account;
 }
 

@@ -19,7 +19,6 @@ import {
   withDeposit,
 } from "#domain/money/till.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { floatsFrom, hasLevel, refillsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -115,7 +114,6 @@ function validateAmounts(command: DrawerCommand): Refusal | undefined {
 function openTill(command: Command<"open-till">, view: View): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return badInput("id", "key");
-  if (command.topped !== undefined && !hasLevel(view, floatsFrom)) return refuse("upgrade-under-way");
   const localTill = validateAmounts(command) ?? findLocalTill(view, name);
   if (isRefusal(localTill)) return localTill;
   if (localTill.state.open) return refuse("till-open", { name, by: localTill.state.open.by });
@@ -128,8 +126,6 @@ function actAtOpenTill(
 ): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return badInput("id", "key");
-  if (command.name === "close-till" && command.topped && !hasLevel(view, refillsFrom))
-    return refuse("upgrade-under-way");
   const localTill = findOpenTill(view, name, by);
   if (isRefusal(localTill)) return localTill;
   const { held } = localTill.state;

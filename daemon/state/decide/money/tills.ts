@@ -30,7 +30,6 @@ import type { TillMovement } from "#domain/money/till-bookkeeping.ts";
 import type { Vat } from "#domain/money/vat.ts";
 import { gotLoginBy } from "#domain/people/login-spans.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, reservedReceiptsFrom } from "#state/feature-levels.ts";
 import { findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -191,7 +190,7 @@ export function recordReceipt(
   movement: Pick<TillMovement, "act" | "forms" | "undispensed">,
 ): TillLine | Refusal {
   const isOvertaken = after !== undefined && after < tillStateOf(view, till.name).receipts && !view.isAlone;
-  if (isOvertaken && hasLevel(view, reservedReceiptsFrom)) return refuse("receipt-overtaken");
+  if (isOvertaken) return refuse("receipt-overtaken");
   return recordAtTill(view, by, till, { ...movement, receipt: true, after: after ?? 0 });
 }
 

@@ -9,7 +9,6 @@ import { movementOfRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { PayForm } from "#domain/money/till.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { debtsFrom, hasLevel, undispensedFrom } from "#state/feature-levels.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -138,7 +137,7 @@ function topUp(command: Command<"top-up">, view: View): CreditCommands["top-up"]
   if (isRefusal(openedTill)) return openedTill;
   const forms = { [payingTill.form]: amount };
   // Coins that a hopper did not give are credited again, under the pay-out's id with this ending.
-  const isRest = by.kind === "box" && command.id?.endsWith(".rest") && hasLevel(view, undispensedFrom);
+  const isRest = by.kind === "box" && command.id?.endsWith(".rest");
   const rest = isRest ? ({ undispensed: true } as const) : {};
   const till = recordReceipt(view, command, openedTill.till, { act: "paid", forms, ...rest });
   if (isRefusal(till)) return till;
@@ -188,7 +187,7 @@ function adjust(command: Command<"adjust">, view: View): { balance: Money } | Re
   // A failed sale is refunded even if the buyer's visit has ended since.
   const limit = own && amount > 0 && command.by.kind === "box" ? { limit: "none" as const } : {};
   const moved = moveCredit(command, view, { movement: "correction", names: rowFields, ...limit });
-  if (isRefusal(moved) || !account || !hasLevel(view, debtsFrom)) return moved;
+  if (isRefusal(moved) || !account) return moved;
   const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
   markNewDebt(view, account, after);
   if (split) view.put(keys.account(after.id), { ...after, ...defined({ corrected: split.corrected }) });

@@ -2,7 +2,6 @@
 
 import { type VatRule, vatRuleSet, withEarlierRule } from "#domain/money/vat.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
-import { featureLevelOf, taxedCreditFrom, taxedDebtsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -23,11 +22,7 @@ function setVat(command: CommandOf<VatCommands, "set-vat">, view: View): VatRule
   const before = view.get(keys.vat);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const changed: VatRule = { ...before, ...command.vat, version: nextVersion(before) };
-  const level = featureLevelOf(view.get(keys.meta));
-  const rule =
-    level >= taxedCreditFrom
-      ? withEarlierRule(changed, before, view.today, level >= taxedDebtsFrom)
-      : changed;
+  const rule = withEarlierRule(changed, before, view.today);
   view.put(keys.vat, rule);
   appendAuditRow(view, command, vatRuleSet, rule.due, `${rule.permille / 10} %`);
   return rule;

@@ -32,7 +32,6 @@ import {
   sliceCredit,
   takeLatestCredit,
   tracksCreditParts,
-  tracksDebtParts,
 } from "./taxed-credit.ts";
 
 type RowVat = Pick<MoneyRow, "vat" | "moreVat" | "vatOffset" | "untaxed" | "prepaid" | "debt">;
@@ -168,7 +167,7 @@ export function taxCharge(view: View, { before, after, permille, madeAt }: Charg
   return {
     ...(taxable > 0 && permille > 0 ? { vat: vatIn(money(taxable), permille) } : {}),
     ...(prepaid.length > 0 ? { prepaid } : {}),
-    ...(debt.amount > 0 && tracksDebtParts(view) ? { debt } : {}),
+    ...(debt.amount > 0 && tracksCreditParts(view) ? { debt } : {}),
   };
 }
 

@@ -16,13 +16,6 @@ import {
   type VoucherBatch,
 } from "#domain/money/voucher.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  creditOriginsFrom,
-  hasLevel,
-  localRecordsFrom,
-  spendableChangeFrom,
-  voucherEndsFrom,
-} from "#state/feature-levels.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -86,10 +79,6 @@ function addVouchers(command: Command<"add-vouchers">, view: View): VoucherBatch
   const count = (before?.count ?? 0) + newCards.length;
   if (count > maxVouchersPerBatch) return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
   if (cards.some(({ amount }) => amount <= 0)) return badInput("amount", "positive");
-  const hasOwnEnds = cards.some(({ endsAt }) => endsAt !== undefined);
-  if (hasOwnEnds && !hasLevel(view, voucherEndsFrom)) return refuse("upgrade-under-way");
-  if (batch.within && !hasLevel(view, localRecordsFrom)) return refuse("upgrade-under-way");
-  if (batch.credit && !hasLevel(view, creditOriginsFrom)) return refuse("upgrade-under-way");
   for (const { index, ...card } of newCards) view.put(keys.voucher(index), { batch: batch.id, ...card });
   const after: VoucherBatch = { ...(before ?? { ...batch, madeAt: view.at, by: by.name }), count };
   view.put(keys.voucherBatch(batch.id), after);
@@ -118,7 +107,6 @@ export function redeemVoucher(
   if (batch.within && !isWithinReach(batch.within, view.get(keys.user(command.user)) ?? {}))
     return refuse("account-authorization-failed", { voucher: 1 });
   const { changeAt, by } = command;
-  if (changeAt && !hasLevel(view, spendableChangeFrom)) return refuse("upgrade-under-way");
   if (changeAt && !isChangeBatch(batch.id)) return refuse("voucher-not-here");
   const spent = refuseIfSpent(voucher, batch, view.at);
   if (spent) return spent;

@@ -4,7 +4,7 @@
 import { defined } from "#domain/defined.ts";
 import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/ids.ts";
 import { availableCredit, openAccount } from "#domain/money/account.ts";
-import { isDirectoryLogin, isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { isDirectoryLogin, normalizeLogin } from "#domain/people/login.ts";
 import { isAdministrator, isClosedByHand, type PersonSource, type User } from "#domain/people/user.ts";
 import {
   addRecentLeavers,
@@ -15,13 +15,6 @@ import {
 } from "#domain/people/user-source.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
-import {
-  cloudSourcesFrom,
-  hasLevel,
-  loginSpansFrom,
-  widerDirectoriesFrom,
-  windowsNamesFrom,
-} from "#state/feature-levels.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -34,7 +27,7 @@ import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
 import { wasRemoved } from "./leavers.ts";
-import { alwaysStoredFields, needsUpgrade } from "./people.ts";
+import { alwaysStoredFields } from "./people.ts";
 import { chooseSourceSecrets } from "./source-secrets.ts";
 import { hasAllAliases, nameSyncedUser, withoutSource } from "./synced-logins.ts";
 
@@ -137,12 +130,6 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
   const { name } = command.source;
   const before = view.get(keys.source(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
-  if (["cloud", "scim"].includes(command.source.kind) && !hasLevel(view, cloudSourcesFrom))
-    return refuse("upgrade-under-way");
-  if (hasNewerOptions(command.source.options) && !hasLevel(view, widerDirectoriesFrom))
-    return refuse("upgrade-under-way");
-  if (mapsWindowsNames(command.source.options) && !hasLevel(view, windowsNamesFrom))
-    return refuse("upgrade-under-way");
   const secrets = chooseSourceSecrets(before, command.source);
   if (isRefusal(secrets)) return secrets;
   const defaults = { order: 0, options: {} };
@@ -158,14 +145,6 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
   appendAuditRow(view, command, before ? "source changed" : "source added", name);
   return source;
 }
-
-/** Says whether settings hold something that the boxes of an earlier release cannot read. */
-const hasNewerOptions = ({ fallbacks, clientCertificate, attributes }: Source["options"] = {}): boolean =>
-  fallbacks !== undefined || clientCertificate !== undefined || Object.hasOwn(attributes ?? {}, "aliases");
-
-const mapsWindowsNames = ({ attributes, columns }: Source["options"] = {}): boolean =>
-  Object.hasOwn(attributes ?? {}, "windowsNames") ||
-  (Array.isArray(columns) && columns.includes("windowsNames"));
 
 function removeSource(command: Command<"remove-source">, view: View): Done {
   if (!view.get(keys.source(command.source))) return done;
@@ -241,8 +220,6 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
   if ("refused" in run) return run;
   const login = normalizeLogin(command.login);
   if (!isDirectoryLogin(login)) return badInput("login", "login");
-  if (!isLogin(login) && !hasLevel(view, widerDirectoriesFrom)) return refuse("upgrade-under-way");
-  if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
   const known = findSyncedUser(view, command, login);
   // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
   // same login next year would inherit the closed user's money.
@@ -251,7 +228,6 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
   const before = known ?? createSyncedUser(view, command, login);
   const cards = syncCards(view, command, before);
   const { source, aliases = [] } = command;
-  const mustAliasesWait = aliases.length > 0 && !hasLevel(view, cloudSourcesFrom);
   const sourceEntry: PersonSource = {
     name: command.source,
     id: command.personId,
@@ -259,7 +235,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
     // Without a digest, every run tries again the cards that other users hold.
     digest: cards.taken > 0 ? "" : command.digest,
     ...(cards.given.length === 0 ? {} : { cards: cards.given }),
-    ...(aliases.length === 0 || mustAliasesWait ? {} : { aliases }),
+    ...(aliases.length === 0 ? {} : { aliases }),
   };
   const {
     leavingSince: _left,
@@ -279,8 +255,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
     alwaysStoredFields,
   );
   const named = nameSyncedUser(view, after, { source, login, known });
-  const isSettled =
-    setLimit(view, named) && named.login === login && hasAllAliases(named) && !mustAliasesWait;
+  const isSettled = setLimit(view, named) && named.login === login && hasAllAliases(named);
   // Without a digest, the next run tries again. By then the login may be free, or the debt paid.
   const user = isSettled ? named : { ...named, sources: withSource(named, { ...sourceEntry, digest: "" }) };
   view.put(keys.user(user.id), user);
@@ -354,10 +329,7 @@ function keepAdministrator(view: View, before: User, source: SourceName): User {
   const user = withoutSource(view, before, source);
   const { email: _email, enteredEmail: _entered, ...withoutAddress } = user;
   const gaveAddress = before.sources?.some(({ name, fields }) => name === source && fields.includes("email"));
-  return {
-    ...(gaveAddress ? withoutAddress : user),
-    ...(hasLevel(view, loginSpansFrom) && { leftSource: source }),
-  };
+  return { ...(gaveAddress ? withoutAddress : user), leftSource: source };
 }
 
 /**

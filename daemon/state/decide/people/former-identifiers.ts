@@ -2,7 +2,6 @@
 // when they had each login. It goes by the changed records, so no command can leave it out.
 import { loginStartOf } from "#domain/people/login-spans.ts";
 import { listIdentifiers, type User, type UserIdentifiers } from "#domain/people/user.ts";
-import { hasLevel, loginSpansFrom, widerErasureFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
@@ -21,7 +20,7 @@ export function recordFormerIdentifiers(view: View): void {
       known[kind].filter((word) => !kept[kind].includes(word)).slice(-maxFormerWords);
     const former = { logins: listLost("logins"), names: listLost("names"), emails: listLost("emails") };
     const hasLostAny = Object.values(former).some((words) => words.length > 0);
-    if (hasLostAny && hasLevel(view, widerErasureFrom)) view.put(keys.user(after.id), { ...after, former });
+    if (hasLostAny) view.put(keys.user(after.id), { ...after, former });
   }
 }
 
@@ -32,7 +31,7 @@ export function recordLoginSpans(view: View): void {
     if (!after || after.closed || after.visit !== undefined) continue;
     const isBack = before !== undefined && hasLeft(before) && !hasLeft(after);
     const isNewLogin = before?.login !== after.login || before.closed;
-    if ((!isBack && !isNewLogin) || !hasLevel(view, loginSpansFrom)) continue;
+    if (!isBack && !isNewLogin) continue;
     // A clock that is ahead must not put these in the future.
     const now = Math.min(view.at, view.today);
     view.put(keys.user(after.id), {

@@ -10,7 +10,6 @@ import {
 import type { Unit } from "#domain/people/organisational-unit.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { audiencesFrom, hasLevel, nestedGroupsFrom } from "#state/feature-levels.ts";
 import { putGroupLink, readNesting } from "#state/people/groups.ts";
 import { keys } from "#state/storage/keys.ts";
 import { readTable } from "#state/storage/tables.ts";
@@ -22,10 +21,8 @@ type Links = Pick<Unit, "parents" | "department" | "audience">;
 export function relinkGroup(view: View, name: string, before: Links, after: Links): Refusal | undefined {
   const { parents = [], department } = after;
   const hasNewAudience = before.audience !== after.audience;
-  if (hasNewAudience && !hasLevel(view, audiencesFrom)) return refuse("upgrade-under-way");
   const hasNewLink = hasNewAudience || JSON.stringify(before.parents ?? []) !== JSON.stringify(parents);
   if (!hasNewLink && before.department === department) return undefined;
-  if (!hasLevel(view, nestedGroupsFrom)) return refuse("upgrade-under-way");
   if (before.department !== department) {
     if (before.department !== undefined) linkDepartment(view, before.department, name, false);
     if (department !== undefined) linkDepartment(view, department, name, true);

@@ -3,7 +3,6 @@ import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { hasLevel, loginChangesFrom } from "#state/feature-levels.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -15,7 +14,6 @@ export function changeLogin(view: View, before: User, change: Logins): Logins | 
   if (change.login === undefined) return {};
   const login = normalizeLogin(change.login);
   if (login === before.login) return { login };
-  if (!hasLevel(view, loginChangesFrom)) return refuse("upgrade-under-way");
   if (before.closed) return refuse("account-closed");
   if (!isLogin(login) || before.visit !== undefined) return badInput("login", "login");
   const source = before.sources?.find(({ name }) => view.get(keys.source(name)));

@@ -7,23 +7,10 @@ import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import { fitOwnGroups } from "#domain/people/group-nesting.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
-import {
-  ownFields,
-  type PersonProfile,
-  personFieldNames,
-  pickFields,
-  requiredLevel,
-} from "#domain/people/person-fields.ts";
+import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import {
-  directorsFrom,
-  featureLevelOf,
-  listKeysFrom,
-  optionalActivitiesFrom,
-  userProfilesFrom,
-} from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -35,7 +22,6 @@ import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
 import { changeLogin } from "./login-change.ts";
-import { withStorableLanguage } from "./stored-language.ts";
 
 export interface PeopleCommands {
   /** Creates the first administrator. Refused once there is one. */
@@ -134,7 +120,6 @@ function addUser(command: Command<"add-user">, view: View): User | Refusal {
     ...(email ? { email, enteredEmail: email } : {}),
     ...withoutEmpty<Partial<User>>({ ...pickFields(command, personFieldNames), kind, endsAt, listKeys }),
   };
-  if (needsUpgrade(view, fields)) return refuse("upgrade-under-way");
   const tooMany = checkGroupCount(groups);
   if (tooMany) return tooMany;
   const user = createUser(command, view, { limited, ...fields });
@@ -186,22 +171,6 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-/**
- * User fields that can be set only once the cluster has reached the feature level `userProfilesFrom`. The
- * table of profile fields needs the same level, but does not list these fields.
- */
-const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
-
-/** Tells whether one of these fields needs a feature level that the cluster has not reached yet. */
-export function needsUpgrade(view: View, fields: Partial<User>): boolean {
-  const level = featureLevelOf(view.get(keys.meta));
-  if (level < userProfilesFrom && profileFields.some((field) => fields[field] !== undefined)) return true;
-  if (level < listKeysFrom && fields.listKeys !== undefined) return true;
-  if (level < directorsFrom && fields.roles?.includes("director")) return true;
-  if (level < optionalActivitiesFrom && fields.optionalActivities !== undefined) return true;
-  return level < requiredLevel(fields);
-}
-
 /** User fields that are stored even when empty, because the empty value has a meaning. */
 export const alwaysStoredFields = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
 /** How many additional logins one user may have. */
@@ -229,7 +198,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
     },
     alwaysStoredFields,
   );
-  const user = setLogins(view, before, withStorableLanguage(view, withoutEmptyScope(changed)));
+  const user = setLogins(view, before, withoutEmptyScope(changed));
   const inDebt = applyCreditLimit(view, before, user);
   if (inDebt) return inDebt;
   view.put(keys.user(user.id), user);
@@ -289,7 +258,6 @@ function validateChange(
   change: Command<"change-user">["change"],
 ): Refusal | undefined {
   if ((change.overdraft ?? 0) < 0) return badInput("overdraft", "too-small", { n: 0 });
-  if (needsUpgrade(view, change)) return refuse("upgrade-under-way");
   // A source gives only the activities that are not optional.
   const { activities: _own, ...others } = change;
   const usualOf = ({

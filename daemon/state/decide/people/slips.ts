@@ -16,7 +16,7 @@ import {
 import type { PrintCode, User } from "#domain/people/user.ts";
 import { keepsPasswords } from "#domain/people/user-source.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { slipCodeCutoffOf } from "#state/feature-levels.ts";
+import { slipCodeCutoffOf } from "#state/people/slip-codes.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
@@ -77,7 +77,7 @@ function giveSlip(command: Command<"give-slip">, view: View): User | Refusal {
     byMail: mailTo !== undefined,
     replaces,
     now: view.at,
-    codeCutoff: slipCodeCutoffOf(view.get(keys.meta), view.at),
+    codeCutoff: slipCodeCutoffOf(view),
   });
   if (why || (mailTo !== undefined && mailTo !== before.email))
     return refuse("changed-meanwhile", { kind: "user", name: before.login });

@@ -3,16 +3,13 @@
 import type { CopierName, PrinterName } from "#domain/ids.ts";
 import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
-import { hasLevel, visitSitesFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
 
 /** Without a site, the visit stays at the one that it has. */
-export const withVisitSite = (view: View, visitor: User, site: string | undefined): User =>
-  site === undefined || site === visitor.visitSite || !hasLevel(view, visitSitesFrom)
-    ? visitor
-    : { ...visitor, visitSite: site };
+export const withVisitSite = (visitor: User, site: string | undefined): User =>
+  site === undefined || site === visitor.visitSite ? visitor : { ...visitor, visitSite: site };
 
 export function recordVisitSites(view: View): void {
   for (const { after: row } of listChanges(view, "/k/row/")) {
@@ -20,7 +17,7 @@ export function recordVisitSites(view: View): void {
     const id = (row.kind === "job" || (isMoneyRow(row) && row.till)) && row.user;
     const visitor = id ? view.get(keys.user(id)) : undefined;
     if (visitor?.visit === undefined) continue;
-    const placed = withVisitSite(view, visitor, findSiteOf(view, row));
+    const placed = withVisitSite(visitor, findSiteOf(view, row));
     if (placed !== visitor) view.put(keys.user(visitor.id), placed);
   }
 }

@@ -8,7 +8,6 @@ import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import { maxVisitHours, visitDigits, visitMs } from "#domain/people/visit.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, longVisitsFrom, offeredPagesFrom } from "#state/feature-levels.ts";
 import { hasRoomForVisit } from "#state/people/visit-room.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -16,7 +15,6 @@ import { addCard } from "../access/credentials.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser } from "../users.ts";
-import { withStorableLanguage } from "./stored-language.ts";
 import { withVisitSite } from "./visit-sites.ts";
 
 export interface VisitCommands {
@@ -67,9 +65,8 @@ type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
 function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
-  const mayBeLong = hasLevel(view, longVisitsFrom);
   if (!hasRoomForVisit(view)) return refuse("visits-full");
-  const hours = mayBeLong ? (command.hours ?? 1) : 1;
+  const hours = command.hours ?? 1;
   if (!(hours >= 1)) return badInput("hours", "positive");
   if (hours > maxVisitHours) return badInput("hours", "too-big", { n: maxVisitHours });
   if (!isLogin(login)) return badInput("login", "login");
@@ -77,7 +74,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     return refuse("already-exists", { kind: "user", name: login });
   const minDigits = visitDigits(visits + 1, hours);
   if (view.get(keys.code(index)) || digits < minDigits) return refuse("code-refused", { digits: minDigits });
-  const visitor = withStorableLanguage(view, {
+  const visitor: User = {
     id,
     realm: "local",
     login,
@@ -91,9 +88,9 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     visit: session.hash,
     endsAt: view.at + visitMs(hours),
     ...defined({ groups: group === undefined ? undefined : [group] }),
-    ...(command.offered && hasLevel(view, offeredPagesFrom) ? { visitOffered: true } : {}),
-  });
-  const user = withVisitSite(view, visitor, command.site);
+    ...(command.offered ? { visitOffered: true } : {}),
+  };
+  const user = withVisitSite(visitor, command.site);
   view.put(keys.user(id), user);
   view.put(keys.login("local", login), id);
   view.put(keys.code(index), { user: id, digits });
@@ -120,7 +117,7 @@ function chooseVisitPrinter(
   if (before.visit === undefined) return notFound("visit", before.login);
   const chosen = view.get(keys.printer(printer));
   if (!chosen) return notFound("printer", printer);
-  const user = withVisitSite(view, { ...before, visitPrinter: printer }, chosen.site);
+  const user = withVisitSite({ ...before, visitPrinter: printer }, chosen.site);
   view.put(keys.user(id), user);
   return user;
 }

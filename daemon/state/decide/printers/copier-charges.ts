@@ -27,7 +27,6 @@ import type { Copier, CopierReview } from "#domain/printers/copier.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { sumBy, totalAmount } from "#domain/sum.ts";
 import { dayMs } from "#domain/time-units.ts";
-import { copierSlicesFrom, hasLevel } from "#state/feature-levels.ts";
 import {
   countingAccountOf,
   describeShare,
@@ -175,7 +174,6 @@ function bookCopies(command: Command<"book-copies">, view: View): CopiesAnswer |
   const areCounts = sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0);
   if (!areCounts || impressions === 0 || impressions > maxCopiedPages)
     return badInput("pages", "too-many", { n: maxCopiedPages });
-  if (view.isAlone && !hasLevel(view, copierSlicesFrom)) return refuse("box-cut-off");
   // These pages are already booked, so this is a retry after a lost response.
   if (hasJobEnded(view, job)) return { impressions, charged: zero, isRepeat: true };
   const isPast = madeAt < view.at && madeAt > view.at - maxLatenessMs;

@@ -11,7 +11,6 @@ import type { User } from "#domain/people/user.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { copyRunsFrom, hasLevel, ruledCopyPricesFrom } from "#state/feature-levels.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { findRuleRefusal } from "#state/limits/rule-refusal.ts";
@@ -50,18 +49,6 @@ export interface CopyVerdict {
 export const isForCopies = ({ when, action }: Rule): boolean =>
   actions[action.do].atCopiers && isKnownTo("copiers", when);
 
-/**
- * Older boxes book a run in pieces, so its price cannot depend on its length. A new condition need not be
- * listed: its feature level already rules out those boxes.
- */
-const isPriceOfCopies = (view: KeyReader, { when }: Rule): boolean =>
-  hasLevel(
-    view,
-    (when.pagesOver ?? when.colorPagesOver ?? when.costOver) === undefined
-      ? ruledCopyPricesFrom
-      : copyRunsFrom,
-  );
-
 export function judgeCopies(
   view: TimedReader,
   { copier, user, own, sides, at, activity: chosen }: CopyCheck,
@@ -70,10 +57,7 @@ export function judgeCopies(
   const book = readRuleBook(view);
   const rules =
     book?.rules.filter(
-      (rule) =>
-        isForCopies(rule) &&
-        (rule.action.do !== "price" || isPriceOfCopies(view, rule)) &&
-        (copier.interface !== "codes" || isKnownTo("code-copiers", rule.when)),
+      (rule) => isForCopies(rule) && (copier.interface !== "codes" || isKnownTo("code-copiers", rule.when)),
     ) ?? [];
   if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen, prices: own };
   const quote = quoteCopies("copy", sides, own);

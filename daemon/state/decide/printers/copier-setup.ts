@@ -2,11 +2,10 @@
 
 import { defined } from "#domain/defined.ts";
 import { type CopierName, isName, type UserId } from "#domain/ids.ts";
-import { type Copier, type FoundCounters, usesRunSettings } from "#domain/printers/copier.ts";
+import type { Copier, FoundCounters } from "#domain/printers/copier.ts";
 import type { PanelSetup } from "#domain/printers/copier-panel.ts";
 import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { copyRunsFrom, fullCopierTrialFrom, hasLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -53,9 +52,6 @@ export const copierCommands: CommandTable<CopierCommands> = {
 
 type Command<N extends keyof CopierCommands> = CommandOf<CopierCommands, N>;
 
-const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
-  ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
-
 /** The trial of a panel holds for one machine, and for the box that this machine asked. */
 export function carryPanelOver(
   panel: PanelSetup | undefined,
@@ -73,9 +69,6 @@ export function carryPanelOver(
 function setCopier(command: Command<"set-copier">, view: View): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return badInput("copier", "name");
-  if (usesFullTrial(command.copier) && !hasLevel(view, fullCopierTrialFrom))
-    return refuse("upgrade-under-way");
-  if (usesRunSettings(command.copier) && !hasLevel(view, copyRunsFrom)) return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
   if (isStale(command, before)) return versionConflict(command, "copier", name);
   const { trial, found, ...previousSettings } = before ?? {};

@@ -11,8 +11,7 @@ import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printer
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { deviceIdentitiesFrom, hasLevel, statedColorFrom } from "#state/feature-levels.ts";
-import { levelOfSettings, type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
+import { type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -77,9 +76,6 @@ type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;
 
 function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal {
   if (!isName(command.printer)) return badInput("printer", "name");
-  if (!hasLevel(view, levelOfSettings(command))) return refuse("upgrade-under-way");
-  if (/[?&]color=yes|^usb:.*[?&]color=/.test(command.uri) && !hasLevel(view, statedColorFrom))
-    return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
   if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
@@ -168,7 +164,7 @@ function reportPrinter(command: Command<"report-printer">, view: View): Done | R
     ...rest,
     ...(capabilities ? { capabilities } : {}),
     ...measured,
-    ...(hasLevel(view, deviceIdentitiesFrom) ? describeDevice(command, before, isMeasured) : {}),
+    ...describeDevice(command, before, isMeasured),
   });
   view.addToCount(keys.config, 1);
   return done;

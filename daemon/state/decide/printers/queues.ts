@@ -1,10 +1,8 @@
 // Adds, changes and removes queues.
 
 import { isName, type QueueName } from "#domain/ids.ts";
-import { isPool } from "#domain/printers/pool.ts";
 import type { Queue } from "#domain/printers/printing.ts";
-import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { hasLevel, poolsFrom } from "#state/feature-levels.ts";
+import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -60,9 +58,8 @@ function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   };
   if (!isName(queue.name)) return badInput("queue", "name");
   if (queue.printers.length === 0) return badInput("printers", "too-few", { n: 1 });
-  if (isPool(queue) && !hasLevel(view, poolsFrom)) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return notFound("printer", name);
-  const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);
+  const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(queue, command.queue);
   if (problem) return problem;
   view.put(keys.queue(queue.name), queue);
   // The default queue takes the documents of all sites, so one site's queue does not become it unasked.

@@ -5,17 +5,10 @@ import type { UserId } from "#domain/ids.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import type { User } from "#domain/people/user.ts";
 import { notFound, type Refusal } from "#domain/refusal.ts";
-import {
-  isMailClaimable,
-  isMailOrderOld,
-  type MailOrder,
-  mailWays,
-  receivedMailRetentionMs,
-} from "#domain/reports/mail-queue.ts";
+import { isMailClaimable, type MailOrder, mailWays } from "#domain/reports/mail-queue.ts";
 import { maxPushAddresses, type PushAddress } from "#domain/reports/push-address.ts";
 import type { Message, NoticeEvent } from "#domain/reports/user-notification.ts";
 import { keys } from "#state/storage/keys.ts";
-import { hasTables } from "#state/storage/tables.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 
@@ -50,12 +43,6 @@ export const mailOrderCommands: CommandTable<MailOrderCommands> = {
 
 type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N>;
 
-/**
- * Older boxes keep all queued mails in one record, which holds the newest that fit this length. Encrypting
- * the document titles in it makes them up to four times longer.
- */
-const maxSingleRecordLength = 36_000;
-
 type OrderContent = MailOrder extends infer Order
   ? Order extends MailOrder
     ? Omit<Order, "at">
@@ -64,17 +51,7 @@ type OrderContent = MailOrder extends infer Order
 
 export function enqueueMail(view: View, mail: OrderContent): void {
   const order = { ...mail, at: view.at } as MailOrder;
-  if (hasTables(view)) {
-    view.put(keys.mailOrder(order.kind === "push" ? "push" : "mail", order.id), order);
-    return;
-  }
-  const waiting = (view.get(keys.mailOrders) ?? []).filter(
-    (each) => each.id !== mail.id && !isMailOrderOld(each, view.at),
-  );
-  let length = 0;
-  const newest = [order, ...waiting.toReversed()];
-  const fitting = newest.filter((each) => (length += JSON.stringify(each).length) <= maxSingleRecordLength);
-  view.put(keys.mailOrders, fitting.toReversed());
+  view.put(keys.mailOrder(order.kind === "push" ? "push" : "mail", order.id), order);
 }
 
 /** Queues a push message for a user's browsers, and a mail if they chose that for this event. */
@@ -132,8 +109,6 @@ function claimMailOrders(
 
 /** After this time, another box can take a claimed mail over. */
 const receivedMailLeaseMs = 10 * 60_000;
-/** Older boxes remember all incoming mails in one record, which takes this many. */
-const maxInSingleRecord = 1_000;
 
 /**
  * Lets one box claim an incoming mail, or marks it as done, so that a mail delivered twice is processed once.
@@ -143,22 +118,9 @@ function claimReceivedMail(
   view: View,
 ): MailOrderCommands["claim-received-mail"]["answer"] {
   const isOver = ended === true;
-  const all = view.get(keys.receivedMails) ?? {};
-  const before = view.get(keys.receivedMail(mail)) ?? entryOf(all, mail);
+  const before = view.get(keys.receivedMail(mail)) ?? entryOf(view.get(keys.receivedMails), mail);
   if (before?.isOver) return { state: "over" };
   if (before && !isOver && view.at - before.at < receivedMailLeaseMs) return { state: "taken" };
-  const answer = { state: isOver ? "over" : "mine" } as const;
-  if (hasTables(view)) {
-    view.put(keys.receivedMail(mail), { ...before, at: view.at, isOver });
-    return answer;
-  }
-  const unexpired = Object.entries(all).filter(
-    ([id, { at }]) => id !== mail && !(view.at - at >= receivedMailRetentionMs),
-  );
-  const forgotten = new Set(
-    unexpired.length < maxInSingleRecord ? [] : [unexpired.find(([, { at }]) => at > 0)?.[0]],
-  );
-  const others = unexpired.filter(([id]) => !forgotten.has(id));
-  view.put(keys.receivedMails, Object.fromEntries([...others, [mail, { ...before, at: view.at, isOver }]]));
-  return answer;
+  view.put(keys.receivedMail(mail), { ...before, at: view.at, isOver });
+  return { state: isOver ? "over" : "mine" };
 }

@@ -13,7 +13,6 @@ import {
   type NoticeLevel,
   withMessage,
 } from "#domain/reports/user-notification.ts";
-import { hasLevel, mailMessagesFrom, questionsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -86,7 +85,7 @@ function chooseNotice(
   const changed: User = {
     ...user,
     notices: notice === undefined ? others : { ...others, [event]: notice },
-    ...(mailed === undefined || !hasLevel(view, mailMessagesFrom) ? {} : { mailed }),
+    ...(mailed === undefined ? {} : { mailed }),
   };
   view.put(keys.user(id), changed);
   return changed;
@@ -175,7 +174,7 @@ function recordQuestion(view: View, id: JobId, { user, refusal, by }: Command<"t
   const job = view.get(keys.job(id));
   if (!job || !isHeld(job) || job.sender.user !== user) return false;
   if (job.question?.refused === refusal.refused) return by.kind !== "box";
-  if (hasLevel(view, questionsFrom)) view.put(keys.job(id), { ...job, question: withoutNames(refusal) });
+  view.put(keys.job(id), { ...job, question: withoutNames(refusal) });
   return true;
 }
 

@@ -2,9 +2,7 @@
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { mailLevels } from "#domain/reports/report.ts";
 import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "#domain/reports/report-mail.ts";
-import { directorsFrom, hasLevel, localRecordsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -38,13 +36,9 @@ const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
  * ends.
  */
 function setReportMail(command: Command<"set-report-mail">, view: View): ReportMail | Refusal {
-  if (!hasLevel(view, mailLevels[command.mail.report])) return refuse("upgrade-under-way");
   if (command.mail.report !== "meters" && command.mail.printer !== undefined)
     return refuse("bad-input", { field: "printer" });
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
-  if (command.mail.within && !hasLevel(view, localRecordsFrom)) return refuse("upgrade-under-way");
-  if (command.mail.roles?.includes("director") && !hasLevel(view, directorsFrom))
-    return refuse("upgrade-under-way");
   const mails = listReportMails(view);
   const before = entryOf(mails, command.mail.id);
   if (!before && Object.keys(mails).length >= maxReportMails)

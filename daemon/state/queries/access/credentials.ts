@@ -4,7 +4,7 @@ import { requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import type { UserId } from "#domain/ids.ts";
 import { hasEndedCode } from "#domain/people/slip.ts";
 import { isCardValid, type PrintCode, type User, type UserCard } from "#domain/people/user.ts";
-import { slipCodeCutoffOf } from "#state/feature-levels.ts";
+import { slipCodeCutoffOf } from "#state/people/slip-codes.ts";
 import { keys, type QueueToken } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import { findActiveUser, findFirst, userInScope, usersInScope } from "../people/people-lookup.ts";
@@ -27,16 +27,14 @@ export interface CredentialQueries {
   "queue-tokens": { input: { user: UserId }; answer: readonly QueueToken[] };
 }
 
-const slipCodeCutoff = (state: StateReader): number => slipCodeCutoffOf(state.get(keys.meta), state.at);
-
 export const credentialQueries: QueryTable<CredentialQueries> = {
-  "slip-code-cutoff": { answer: slipCodeCutoff, scope: "unscoped" },
+  "slip-code-cutoff": { answer: (state) => slipCodeCutoffOf(state), scope: "unscoped" },
   "user-by-card": { answer: userByCard, scope: { filter: userInScope } },
   "user-by-code": {
     answer: (state, query) =>
       findFirst(query.indexes, (index) => {
         const user = findActiveUser(state, state.get(keys.code(index))?.user);
-        return user && hasEndedCode(user, slipCodeCutoff(state)) ? undefined : user;
+        return user && hasEndedCode(user, slipCodeCutoffOf(state)) ? undefined : user;
       }),
     scope: { filter: userInScope },
   },

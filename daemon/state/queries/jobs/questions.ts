@@ -5,7 +5,6 @@ import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import { listPrintersOfJob } from "#state/decide/jobs/payer-and-print-checks.ts";
 import { findSuggestion } from "#state/decide/jobs/suggestions.ts";
-import { hasLevel, questionsFrom } from "#state/feature-levels.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { Rehearsal } from "#state/release/release-explanation.ts";
 import type { ReleaseFindings } from "#state/release/release-steps.ts";
@@ -80,7 +79,7 @@ function findObstacle(state: StateReader, job: Job): Refusal | undefined {
 }
 
 function findOptionalQuestion(state: StateReader, job: Job | undefined): Refusal | undefined {
-  if (!job || !hasStrength(job.sender.strength, "bound") || !hasLevel(state, questionsFrom)) return undefined;
+  if (!job || !hasStrength(job.sender.strength, "bound")) return undefined;
   const isTracked = state.get(keys.queue(job.queue))?.mode === "tracked";
   if (!isTracked && !readRuleBook(state)?.rules.some(({ action }) => action.do === "suggest"))
     return undefined;

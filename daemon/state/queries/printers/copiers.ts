@@ -23,7 +23,6 @@ import {
   countedSizes,
 } from "#domain/printers/copier.ts";
 import { type CopyCheck, isCopierOpenAt, judgeCopies } from "#state/decide/printers/copier-rules.ts";
-import { copyRecallsFrom, hasLevel } from "#state/feature-levels.ts";
 import { computeOfferRoom, listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { countingAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
 import { toRecalledAccount } from "#state/money/usable-accounts.ts";
@@ -156,7 +155,7 @@ function computeTermsOf(
     (each === "scan" ||
       each === "fax" ||
       (each === "copy" ? black.verdict?.allowed : colored.verdict?.allowsColor) === true);
-  const session = { box: copier.box, silentBoxes: listBoxesKeepingCredit(state, silentBoxes) };
+  const session = { box: copier.box, silentBoxes };
   const terms: CopierTerms = {
     functions: isCopierOpenAt(state, copier, state.at, user) ? copierFunctions.filter(isAllowed) : [],
     ...priceRun(state, { copier, user, sides: run, activity: chosen.activity }, nextCopies),
@@ -221,10 +220,6 @@ function priceRun(
     ...(changes.length > 0 ? { nextPrices: Object.fromEntries(changes) } : {}),
   };
 }
-
-/** Lists the boxes whose allowances cannot pay for copies: all of them, until bookings recall credit. */
-const listBoxesKeepingCredit = (state: StateReader, silentBoxes: readonly BoxId[]): readonly BoxId[] =>
-  !hasLevel(state, copyRecallsFrom) ? [...state.scan("/q/box/")].map(({ id }) => id) : silentBoxes;
 
 /**
  * Returns what a person is offered at a copier. Nobody can be asked there whether to pay because of a cut, so

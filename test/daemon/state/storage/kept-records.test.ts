@@ -32,7 +32,7 @@ function createStore(activities: number) {
     },
     /** Writes a long record. Returns only the keys whose values differ, as a copy that is read anew does. */
     writeLong(key: string, record: object) {
-      const writes = listTextWrites(key, JSON.stringify(record), stored.get(key)?.value, true);
+      const writes = listTextWrites(key, JSON.stringify(record), stored.get(key)?.value);
       const changed = writes.filter(([each, value]) => stored.get(each)?.value !== value);
       store.revision += 1;
       for (const [each, value = ""] of writes) stored.set(each, { value, revision: store.revision });
