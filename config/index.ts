@@ -3,7 +3,7 @@ export { parseCertificates, parseClientCertificate } from "./certificates.ts";
 export { generateSettingsDoc } from "./documentation.ts";
 export { type Environment, readEnvironment } from "./environment.ts";
 export type { ConfigProblem } from "./error-messages.ts";
-export { type LibraryServer, librarySettingNames, parseLibraryUrl, sipFieldPattern } from "./library.ts";
+export { type LibraryServer, parseLibraryUrl, sipFieldPattern } from "./library.ts";
 export { expandYaml, parseYaml, parseYamlInSteps } from "./limited-yaml.ts";
 export {
   defaultConfig,

@@ -113,10 +113,8 @@ export class Relay {
       feed.scope === "all"
         ? this.#withHeartbeats(feed.changes(after, ended), ended)
         : this.#sharedLines(after, ended);
-    const headers = { "content-type": "application/x-ndjson" };
-    // Older boxes do not ask for compression.
-    if (query.get("packed") !== "1") return { headers, body };
-    return { headers: { ...headers, "content-encoding": "deflate" }, body: compressFeed(body) };
+    const headers = { "content-type": "application/x-ndjson", "content-encoding": "deflate" };
+    return { headers, body: compressFeed(body) };
   }
 
   /**

@@ -38,13 +38,12 @@ export function peerFeed(
       return { at: JSON.parse(value ?? "{}") as Position, items: readSnapshotPages(lines) };
     },
     changes: async function* (after, signal) {
+      // A voter of release 0.5 compresses only if `packed` asks for it.
       const query = { incarnation: after.incarnation, after: String(after.revision), packed: "1" };
       const reply = await callVoter(feedPaths.feed, query, signal).catch((error: unknown) => {
         throw error instanceof RequestRejected && error.code === "other-life" ? new StoreReplaced() : error;
       });
-      // Older voters do not compress.
-      const body = reply.headers["content-encoding"] === "deflate" ? decompressFeed(reply.body) : reply.body;
-      for await (const text of splitLines(body)) {
+      for await (const text of splitLines(decompressFeed(reply.body))) {
         const line = JSON.parse(text) as FeedLine | { readonly gone: Revision };
         if ("gone" in line) throw new RevisionCompacted(line.gone);
         if ("b" in line) yield { beat: line.b, ...executorField(line.e) };

@@ -20,7 +20,6 @@ import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { Fault } from "#runtime/faults.ts";
 import type { RecordSecurityEvent, SecurityEvent } from "#runtime/logs/security-events.ts";
 import { addressGroupOf } from "#runtime/network/address-group.ts";
-import { singleForgivenTryFrom } from "#state/feature-levels.ts";
 
 export interface AttemptParts {
   readonly accounting: Pick<Accounting, "execute" | "query">;
@@ -127,8 +126,7 @@ export class SignInAttempts {
   async takeBack({ subject, mark = "" }: TryCount): Promise<void> {
     const { accounting } = this.#parts;
     const isCounted = accounting.query({ name: "lock", subject })?.marks?.includes(mark);
-    if (isCounted && accounting.query({ name: "level" }) >= singleForgivenTryFrom)
-      await this.#clear({ subject, mark });
+    if (isCounted) await this.#clear({ subject, mark });
   }
 
   async #clear(attempts: { readonly subject: string; readonly mark?: string }): Promise<void> {

@@ -1,7 +1,6 @@
 // Routes commands: a voter (a box that runs etcd) can run them itself, and other boxes forward them to a
 // voter.
 import {
-  AmbiguousOutcome,
   createExecutor,
   createForwarder,
   type DecidedOutcome,
@@ -14,7 +13,7 @@ import {
   serveCommands,
 } from "#cluster/index.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { isRefusal, isStoreLimitRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { tokenHash } from "#runtime/crypto/secrets.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -68,7 +67,7 @@ export function startCommandRouting(
       log.error("a command of another box could not be decided", { box: senderBox, error }),
     );
   }
-  const forward = createForwarder<Command, Outcome>({
+  return createForwarder<Command, Outcome>({
     node,
     executor,
     voters,
@@ -78,17 +77,6 @@ export function startCommandRouting(
     clock,
     ...(decideLocally ? { here: decideLocally } : {}),
   });
-  return (command, shown) =>
-    forward(command, shown).catch((error: unknown) => {
-      if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) throw error;
-      // A voter of an older version fails on a command that is too large, without saying why. Deciding the
-      // command here, without committing it, shows whether that was the reason.
-      const session = shown === undefined ? {} : { session: tokenHash(shown) };
-      const stamp = { at: now(), order: 0, box: node as BoxId, ...session };
-      const { outcome } = decide(command, (key) => replica.get(key), stamp);
-      if (isRefusal(outcome) && isStoreLimitRefusal(outcome)) return { outcome, revision: replica.revision };
-      throw error;
-    });
 }
 
 /**

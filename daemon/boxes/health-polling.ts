@@ -19,8 +19,8 @@ export interface Health {
   readonly executor: boolean;
   /** Why that box has stopped printing, if it has. */
   readonly halt?: Halt | undefined;
-  /** That box's clock, in ms since 1970. Older versions do not send it. */
-  readonly at?: number;
+  /** That box's clock, in ms since 1970. */
+  readonly at: number;
   /** Whether that box is able and allowed to replace a lost voter. */
   readonly mayStandIn?: boolean;
   /**
@@ -34,7 +34,7 @@ export interface Health {
   readonly store?: StoreSize;
   /** The oldest past revision currently being read from that voter, which compaction must keep. */
   readonly reads?: number;
-  /** Voters only. Older versions do not send it. */
+  /** Voters only. */
   readonly links?: VoterLinks | undefined;
 }
 

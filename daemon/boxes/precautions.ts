@@ -3,7 +3,6 @@ import { hasSiteProof } from "#access/site-proof.ts";
 import type { Core } from "#core.ts";
 import { type Precautions, proposePrecautions, siteTitleOf } from "#domain/boxes/precautions.ts";
 import { fileLayerOf } from "#domain/boxes/stored-settings.ts";
-import { precautionsFrom } from "#state/feature-levels.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import type { Cluster } from "./cluster.ts";
 
@@ -13,7 +12,6 @@ export function findPrecautions(
   { accounting, sharedSettings }: Pick<Core, "accounting" | "sharedSettings">,
   cluster: Pick<Cluster, "contact">,
 ): Precautions | undefined {
-  if (accounting.query({ name: "level" }) < precautionsFrom) return undefined;
   const { state } = sharedSettings;
   const { fitToVote } = cluster.contact();
   const sites = accounting.query({ name: "sites-with-boxes" });

@@ -158,7 +158,6 @@ export type RefusalCode =
   | "disk-not-offered"
   | "update-alone"
   | "update-none"
-  | "update-old-boxes"
   | "update-voter-away"
   | "update-unusable" // the update cannot be installed; `detail` says why
   | "password-wrong" // wrong document password

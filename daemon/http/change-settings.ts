@@ -1,39 +1,17 @@
 // Changes settings for a request, and translates a refusal into the caller's language.
-import { formatSettingValue, librarySettingNames, type Setting } from "#config/index.ts";
+import { formatSettingValue, type Setting } from "#config/index.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { credentialsMask, maskUrlCredentials } from "#runtime/logs/log.ts";
 import type { SettingProblem, SettingState, SettingsChange } from "#settings/layered-settings.ts";
 import { trustSetting } from "#settings/server-passwords.ts";
 import { describeChange } from "#settings/shared-changes.ts";
 import type { OutsideAct } from "#state/commands.ts";
-import { furtherSettingsFrom } from "#state/feature-levels.ts";
 import { type Language, say } from "#words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "#words/settings.ts";
 import { type FieldsRefusal, refuseFields } from "./error-responses.ts";
 import { recordOutsideActs } from "./outside-acts.ts";
-
-/** The former version does not start with these in its file, so they wait until no box can fall back to it. */
-const settingsOfLevel4: readonly string[] = [
-  ...librarySettingNames,
-  "listen.plainPages",
-  "mailToPrint.listenTls",
-  "network.proxyUser",
-  "network.proxyPassword",
-  "people.recoveryByStick",
-  "mailToPrint.visitors",
-  "people.secondFactorForHeads",
-  "people.strictSenders",
-  "scans.strictOwners",
-  "visits.keepHours",
-];
-const settingsOfLevel5 = [
-  "cluster.waitSeconds",
-  "library.location",
-  "library.certificate",
-  "library.cardAlone",
-];
 
 /** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */
 export async function changeSettings(
@@ -44,15 +22,6 @@ export async function changeSettings(
   const { settings, sharedSettings, accounting, clock, log } = core;
   const refuseSettings = (errors: FieldsRefusal["errors"]): Refusal =>
     refuseFields(errors, findSettingLabel(settings.list(), errors[0]?.field, language));
-  const isSet = (name: string): boolean => typeof change.values[name] === "string";
-  if (!sharedSettings.isOn && settingsOfLevel4.some(isSet)) return refuse("upgrade-under-way");
-  if (settingsOfLevel5.some(isSet) && accounting.query({ name: "level" }) < furtherSettingsFrom)
-    return refuse("upgrade-under-way");
-  const shared = isObserver(core) && !sharedSettings.isOn ? Object.keys(change.values).filter(isShared) : [];
-  if (shared.length > 0)
-    return refuseSettings(
-      shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })),
-    );
   const before = (change.box ? await sharedSettings.of(change.box) : settings).list();
   const values = withMaskedRestored(change.values, before);
   const [masked] = Object.entries(values).find(([, text]) => text?.includes(credentialsMask)) ?? [];
@@ -81,7 +50,7 @@ export async function changeSettings(
     const isChanged =
       Object.hasOwn(change.values, after.name) || (after.name === trustSetting && after.text === "");
     // A change in the replicated state has left its own audit row.
-    if (!old || !isChanged || (sharedSettings.isOn && after.scope !== "local")) return [];
+    if (!old || !isChanged || after.scope !== "local") return [];
     const detail = describeChange(old, after.text);
     return detail === undefined
       ? []
@@ -114,9 +83,6 @@ const findSettingLabel = (
 
 export const isObserver = ({ accounting, box }: Core): boolean =>
   accounting.query({ name: "box", id: box })?.role === "observer";
-
-/** The notification settings (`messages.*`) are the same on all boxes even before these share the others. */
-const isShared = (name: string): boolean => name.startsWith("messages.");
 
 /**
  * Whether a setting decides how people get an account or sign in, which software runs, whether simulated

@@ -8,7 +8,6 @@ import { defined } from "#domain/defined.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { guardRequest } from "#state/access/request-safeguards.ts";
-import { accountControlFrom } from "#state/feature-levels.ts";
 import {
   holdRequest,
   holdUntilRepeated,
@@ -92,8 +91,6 @@ function approvalSafeguardsOf({ accounting }: Core, { route, call }: RouteReques
   if (!asksApproval(rule) || route.who !== "operator" || call.by.kind !== "operator") return {};
   const amount =
     route.approval === "when-large" || route.approval === "as-scheduled" ? undefined : rule.amount;
-  // Older boxes cannot show a request for a new administrator.
-  if (accounting.query({ name: "level" }) < accountControlFrom) return defined({ amount });
   const { administrators, isAlone } = accounting.query({ name: "approvers", actor: call.by.name });
   const sources = [...new Set(administrators.flatMap((user) => user.sources?.map(({ name }) => name) ?? []))];
   return defined({ amount, administrators: isAlone ? undefined : { sources } });

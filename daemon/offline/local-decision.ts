@@ -22,9 +22,8 @@ import { countingOf, type Printer, type Queue } from "#domain/printers/printing.
 import { isRefusal, lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
 import { type Command, type Outcome, offlineRuleOf } from "#state/commands.ts";
 import type { JournaledWithAmounts, PlainAct } from "#state/decide/command-table.ts";
-import { copierSlicesFrom, featureLevelOf } from "#state/feature-levels.ts";
 import type { JournalFact } from "#state/journal.ts";
-import { keys, type Meta } from "#state/storage/keys.ts";
+import { keys } from "#state/storage/keys.ts";
 import { parseStored } from "#state/storage/long-records.ts";
 import type { Stamp } from "#state/storage/transaction-view.ts";
 import type { Decide, ReadText } from "./cluster-interface.ts";
@@ -176,11 +175,7 @@ function decideReserve(command: Command<"reserve">, context: DecisionContext): L
 /** Marks what a reservation takes from this box's allowances. */
 function withLocalHolds<F extends Funding>(funding: F, context: DecisionContext): F {
   const holds = funding.holds.map((hold) => localHold(hold, context));
-  const isSplit = featureLevelOf(readRecord<Meta>(context.read, keys.meta)) >= copierSlicesFrom;
-  // Older boxes take all of a quota's hold from the allowance.
-  const quotas = funding.quotas?.map((hold) =>
-    isSplit ? splitHold(hold, context) : { ...hold, allowance: context.own.epoch },
-  );
+  const quotas = funding.quotas?.map((hold) => splitHold(hold, context));
   return { ...funding, holds, ...defined({ quotas }) };
 }
 

@@ -68,7 +68,7 @@ export interface SettingProblem {
   readonly why?: ConfigProblem["why"];
 }
 
-export type SettingSource = "default" | "box" | "file" | "flag" | "cluster";
+export type SettingSource = "default" | "box" | "file" | "flag";
 
 export interface SettingState extends Setting {
   /** The value as written, or "" if there is none. A secret's value is never returned. */
@@ -99,7 +99,6 @@ export interface SettingsChange {
 }
 
 interface Sharing {
-  readonly isOn: boolean;
   change(request: SettingsChange): Promise<SettingsRefusal | undefined>;
 }
 
@@ -269,7 +268,7 @@ export class BoxSettings {
 
   /** Applies a change atomically and resolves once it is on disk. Changes run one at a time. */
   change(request: SettingsChange): Promise<SettingsRefusal | undefined> {
-    return this.#sharing?.isOn ? this.#sharing.change(request) : this.changeOwn(request);
+    return this.#sharing ? this.#sharing.change(request) : this.changeOwn(request);
   }
 
   shareThrough(sharing: Sharing): void {

@@ -1,9 +1,9 @@
 // Derives from a box's settings the records that decisions read: the defaults of messages to people and, at a box
 // that works alone, its name, currency and issuer of receipts.
 //
-// `shared-settings.ts` cannot replace this. It stores nothing below feature level 4, where older boxes read these
-// records. And it stores values as they were typed, without defaults, which decisions cannot interpret because
-// they do not know the schema in `config/`. From level 4 a change goes there first, and these records follow it.
+// `shared-settings.ts` cannot replace this. It stores values as they were typed, without defaults, which decisions
+// cannot interpret because they do not know the schema in `config/`. A change goes there first, and these records
+// follow it.
 
 import type { BoxAccounting } from "#accounting.ts";
 import type { Config } from "#config/index.ts";

@@ -6,8 +6,7 @@ import type { BoxId } from "#domain/ids.ts";
 import type { TextCipher } from "#runtime/crypto/text-encryption.ts";
 import { maskUrlCredentials } from "#runtime/logs/log.ts";
 import type { SettingWrite } from "#state/decide/boxes/settings.ts";
-import { listedSecretsFrom } from "#state/feature-levels.ts";
-import { libraryPassword, oauthSecret } from "./server-passwords.ts";
+import { oauthSecret } from "./server-passwords.ts";
 import { holdsSecret } from "./settings-file.ts";
 import { type FoundSetting, type SettingsInState, sharedSettings } from "./settings-in-state.ts";
 
@@ -45,8 +44,6 @@ export function isUsedByObserver(state: SettingsInState, { name, layer, isSealed
   const setting = sharedSettings.find((each) => each.name === name);
   if (!setting) return false;
   if (setting.scope === "box" || !(setting.secret || isSealed)) return true;
-  // An older observer asks for these, and refuses the related settings until it gets them.
-  if (state.level < listedSecretsFrom && (layer !== "site" || name === libraryPassword)) return true;
   return setting.holders === "all-boxes" && (name !== oauthSecret || layer !== "site" || sendsByOAuth(state));
 }
 

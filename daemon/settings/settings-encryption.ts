@@ -1,16 +1,12 @@
-// Decides when a box begins to encrypt the secrets in its settings file and in its other own files.
-import type { Accounting } from "#accounting.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { Shutdown } from "#runtime/shutdown.ts";
-import { encryptedSettingsFrom } from "#state/feature-levels.ts";
 import type { BoxSettings } from "./layered-settings.ts";
 
 const checkEveryMs = 10_000;
 
 interface EncryptionCore {
-  readonly accounting: Accounting;
   readonly settings: BoxSettings;
   readonly clock: Clock;
   readonly log: Log;
@@ -18,9 +14,8 @@ interface EncryptionCore {
 }
 
 /**
- * Encrypts the settings' secrets as soon as an upgrade can no longer be rolled back, since the former version
- * could not read them. On a box that is not being upgraded, that is at once. A feature whose files hold
- * secrets passes `encryptOwnFiles`, which runs once the box has the key for them.
+ * Encrypts the settings' secrets, and tries again after a failure. A feature whose files hold secrets passes
+ * `encryptOwnFiles`, which runs once the box has the key for them.
  */
 export async function encryptSettingsAfterUpgrade(
   core: EncryptionCore,
@@ -28,7 +23,7 @@ export async function encryptSettingsAfterUpgrade(
 ): Promise<void> {
   let isSealed = false;
   const encryptIfDue = async (): Promise<void> => {
-    if (isSealed || core.accounting.query({ name: "level" }) < encryptedSettingsFrom) return;
+    if (isSealed) return;
     await core.settings.encryptSecrets();
     isSealed = true;
     // A damaged file is logged once and tried again at the next start.

@@ -12,7 +12,6 @@ import {
   type StoredSettings,
 } from "#domain/boxes/stored-settings.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { featureLevelOf } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 
@@ -50,10 +49,6 @@ export class SettingsInState {
   constructor(records: Pick<StateReader, "get" | "scan">) {
     this.#records = records;
     this.head = records.get(keys.settingsHead) ?? { revision: 0 };
-  }
-
-  get level(): number {
-    return featureLevelOf(this.#records.get(keys.meta));
   }
 
   /** The boxes whose values count: not those that are gone, or that nobody waits for. */

@@ -13,7 +13,6 @@ import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { ReportedSetting } from "#state/decide/boxes/settings.ts";
-import { hasLevel, sharedSettingsFrom } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import { createRecordReader, type ReadableKeys } from "#state/storage/records.ts";
@@ -64,9 +63,9 @@ export class SharedSettings {
     this.#records = createRecordReader(parts.copy);
   }
 
-  /** False until every box has a version that shares its settings. */
+  /** False at the first start of a box, until it has created the state. */
   get isOn(): boolean {
-    return hasLevel(this.#records, sharedSettingsFrom);
+    return this.#records.get(keys.meta) !== undefined;
   }
 
   get state(): SettingsInState {
@@ -82,7 +81,7 @@ export class SharedSettings {
 
   /** Whether a box has its own value of a site setting. For this box, one that is not sent yet counts too. */
   isOverridden(name: string, box = this.#parts.box): boolean {
-    if (!this.isOn || !siteSettings.some((each) => each.name === name)) return false;
+    if (!siteSettings.some((each) => each.name === name)) return false;
     const isUnsent = box === this.#parts.box && this.#parts.settings.own.changed[name]?.unsent;
     return (isUnsent && !this.state.worksAlone(box)) || this.state.findOverride(box, name) !== undefined;
   }
@@ -126,7 +125,6 @@ export class SharedSettings {
   /** Applies the shared settings at this box, and reports the result. Returns false if it must be retried. */
   synchronize(): Promise<boolean> {
     return this.#enqueue(async () => {
-      if (!this.isOn) return true;
       const isComplete = await this.#receive();
       const refusal = (await this.#report()) ?? (await this.#agree());
       return isComplete && !refusal;

@@ -156,7 +156,6 @@ async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<n
   const by = { kind: "box", name: "cleanup" } as const;
   for (let i = 0; i < withoutRow.length; i += recordingBatchSize) {
     const commands = withoutRow.slice(i, i + recordingBatchSize);
-    // A cluster refuses this until all its boxes are upgraded. The results then stay for a later call.
     if (isRefusal(await accounting.execute({ name: "record-executed", by, commands }))) break;
   }
   return deleted;

@@ -1,4 +1,4 @@
-// Takes from observers the secrets that they held before feature level 5 and do not need. Tells which of those, and
+// Takes from observers the secrets that they held before release 0.5 and do not need. Tells which of those, and
 // which of a stolen box's, have not been changed since.
 import type { Accounting } from "#accounting.ts";
 import type { Core, StartupCore } from "#core.ts";
@@ -7,7 +7,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { libraryPassword } from "#settings/server-passwords.ts";
 import { forgetRefusedVoterSecrets } from "#settings/settings-file.ts";
-import { listedSecretsFrom } from "#state/feature-levels.ts";
 import { listSiteSecrets, type SecretParts, type SiteSecret } from "./site-secrets.ts";
 
 interface WithdrawalParts extends SecretParts, Pick<Core, "box"> {
@@ -16,27 +15,21 @@ interface WithdrawalParts extends SecretParts, Pick<Core, "box"> {
 
 const retryEveryMs = 60_000;
 
-/** Acts as soon as the feature level rises, and again after a failure. */
+/** Acts at the start, and again after a failure. */
 export function startSecretWithdrawal(core: StartupCore): void {
   let isFileClean = false;
   const cleanFile = async (): Promise<void> => {
-    if (isFileClean || core.accounting.query({ name: "level" }) < listedSecretsFrom) return;
+    if (isFileClean) return;
     await forgetRefusedVoterSecrets(core.data);
     isFileClean = true;
   };
   const check = core.role === "observer" ? cleanFile : () => withdrawSecrets(core);
   const task = runEvery(retryEveryMs, "withdraw secrets from observers", check, core);
-  const unfollow = core.accounting.follow(({ kind }) => {
-    if (kind === "config") void task.runNow();
-  });
-  core.shutdown.add("withdrawal of secrets", () => {
-    unfollow();
-    return task.stop();
-  });
+  core.shutdown.add("withdrawal of secrets", task.stop);
   void task.runNow();
 }
 
-/** Does nothing unless the upgrade to level 5 has left this to do. Only voters may call it. */
+/** Does nothing unless the raising of older data has left this to do. Only voters may call it. */
 export async function withdrawSecrets(parts: WithdrawalParts): Promise<void> {
   const { accounting, box } = parts;
   if (!accounting.query({ name: "secret-withdrawal" }).isWithdrawalDue) return;
@@ -50,7 +43,7 @@ export async function withdrawSecrets(parts: WithdrawalParts): Promise<void> {
   await accounting.execute({ name: "end-secret-withdrawal", by });
 }
 
-/** Says whether observers were given a secret up to feature level 4, and are no longer. */
+/** Says whether observers were given a secret up to release 0.4, and are no longer. */
 const wasAtObservers = ({ kind, name, observers }: SiteSecret): boolean =>
   kind === "setting"
     ? name === libraryPassword

@@ -127,7 +127,7 @@ export class BoxFinder {
     try {
       const { from, answer } = await this.#parts.call(address, this.#buildGreeting());
       const { data: received } = greeting.safeParse(answer);
-      // A box of an earlier release does not say where it is.
+      // A box that does not know this one as a member yet does not say where it is.
       if (!(received ? this.#takeIn(from, received) : this.#parts.isReached(from.node))) return undefined;
       if (received) this.#informed.add(from.node);
       return from.node;

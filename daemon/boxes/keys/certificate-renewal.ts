@@ -107,8 +107,8 @@ export async function renewBoxCertificate(
   log.info("the certificate of this box was renewed");
 }
 
-/** A newly signed certificate. Voters of earlier releases do not send `ca`, the authority's certificate. */
-type Issued = { readonly certificate: string; readonly ca?: string };
+/** A newly signed certificate, and `ca`, the authority's certificate. */
+type Issued = { readonly certificate: string; readonly ca: string };
 
 /** A voter signs its own certificate: it has the authority's key and may be the only voter. */
 async function signLocally(parts: RenewalParts, csr: string, own: NodeIdentity): Promise<Issued> {

@@ -1,8 +1,6 @@
 // Encrypts document titles in the store, its replicas and backups, and decrypts them for the code that
 // decides commands or shows titles.
 import type { TitleCipher } from "#runtime/crypto/title-cipher.ts";
-import { encryptedTitlesFrom, featureLevelOf } from "#state/feature-levels.ts";
-import { keys, type Meta } from "#state/storage/keys.ts";
 import type { Decide, Engine } from "../engine.ts";
 
 /**
@@ -17,15 +15,8 @@ export interface TitleTexts {
   open(json: string): string;
 }
 
-/**
- * Creates the functions that encrypt and decrypt document titles in stored records. Titles stay in plain text
- * until the cluster's feature level shows that every box runs a version that can decrypt them.
- */
-export const createTitleTexts = ({ replica }: Pick<Engine, "replica">, titles: TitleCipher): TitleTexts => ({
-  encrypt: (json) =>
-    featureLevelOf(JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>) < encryptedTitlesFrom
-      ? json
-      : titles.encryptIn(json),
+export const createTitleTexts = (_engine: Engine, titles: TitleCipher): TitleTexts => ({
+  encrypt: (json) => titles.encryptIn(json),
   open: (json) => titles.openIn(json),
 });
 

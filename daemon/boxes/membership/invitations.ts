@@ -6,7 +6,6 @@ import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/ref
 import { foldForSearch } from "#domain/search-text.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import { invitedSitesFrom } from "#state/feature-levels.ts";
 import type { Cluster } from "../cluster.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
 
@@ -44,8 +43,6 @@ export function createInvitations(
           boxes.map(({ name }) => name),
         );
       if (refused) return refused;
-      if (boxes.some(({ site }) => site) && accounting.query({ name: "level" }) < invitedSitesFrom)
-        return refuse("upgrade-under-way");
       if (before.length + boxes.length > maxInvitations)
         return badInput("boxes", "too-many", { n: maxInvitations });
       const tokens: string[] = [];

@@ -6,7 +6,6 @@ import { isFault } from "#runtime/faults.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
-import { etcdTunnelsFrom } from "#state/feature-levels.ts";
 import type { ClusterAccess } from "../engine.ts";
 import { type RenewalParts, renewBoxCertificate, reportBoxDetails } from "../keys/certificate-renewal.ts";
 import { renewAuthorityIfDue } from "../keys/own-signing.ts";
@@ -125,8 +124,8 @@ async function askForWayBack({ data, clustered, restart, shutdown }: Parts): Pro
 }
 
 /** A failure must not hold up the box's report. The next round tries again. */
-async function updateEtcdMember({ clustered: { voter, ownAddress }, accounting, log }: Parts): Promise<void> {
-  if (!voter || accounting.query({ name: "level" }) < etcdTunnelsFrom) return;
+async function updateEtcdMember({ clustered: { voter, ownAddress }, log }: Parts): Promise<void> {
+  if (!voter) return;
   await ownAddress
     .updateEtcdMember(voter.membership)
     .catch((error: unknown) => log.debug("the URLs of its etcd are not updated yet", { error }));

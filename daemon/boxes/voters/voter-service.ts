@@ -34,8 +34,8 @@ export interface JoinAnswer {
   readonly boxes: readonly KnownBox[];
   /** The keys that protect cards, codes and PINs, as a map from file name to base64 content. */
   readonly keys: Readonly<Record<string, string>>;
-  /** The id of the cluster's store. Earlier releases do not send it. */
-  readonly incarnation?: string;
+  /** The id of the cluster's store. */
+  readonly incarnation: string;
   /** The name that the cluster gives the joining box, if it differs from the box's current name. */
   readonly name?: string;
 }
@@ -43,8 +43,8 @@ export interface JoinAnswer {
 /** The response to a box that is becoming a voter. */
 export interface PromotionResponse {
   readonly certificate: string;
-  /** The authority's current certificate. Earlier releases do not send it. */
-  readonly ca?: string;
+  /** The authority's current certificate. */
+  readonly ca: string;
   readonly caKey: string;
   readonly members: Readonly<Record<string, string>>;
   readonly token: string;

@@ -69,9 +69,6 @@ export interface UpdateReport {
   readonly stage: ReportedStage;
 }
 
-/** The feature level from which a cluster has rollouts. */
-export const rolloutLevel = 4;
-
 /** Longer than writing an update, restarting, testing the new system and rolling back take together. */
 export const turnMs = 20 * 60_000;
 

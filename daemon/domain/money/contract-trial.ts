@@ -20,7 +20,6 @@ export const resultsOfTrialNotes = {
   "disputes-unreadable": "failed",
   "endpoint-missing": "failed",
   "events-missing": "failed",
-  "page-untried": "unproven",
   "page-left-open": "unproven",
   payment: "unproven",
   "test-mode": "unproven",

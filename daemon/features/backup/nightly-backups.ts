@@ -7,7 +7,6 @@ import type { Accounting } from "#accounting.ts";
 import type { Verifier } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
-import { getUpgradeStatus } from "#domain/boxes/box.ts";
 import { type ClockTrust, isClockInDoubt } from "#domain/boxes/clock-trust.ts";
 import {
   type BackupFile,
@@ -88,11 +87,10 @@ export class NightlyBackups {
     await this.#begin(false);
   }
 
-  /** Releases below feature level 5 record no passphrase for a takeover, and would take this record for a backup. */
+  /** Releases before 0.5 made nightly backups without recording their passphrase for a takeover. */
   async #recordPassphrase(): Promise<void> {
     const { accounting, record } = this.#parts;
     if (accounting.query({ name: "site-proofs" }).passphrases.nightly) return;
-    if (getUpgradeStatus(accounting.query({ name: "boxes" })).late.length > 0) return;
     const passphrase = this.#secret("passphrase");
     if (passphrase !== undefined) await record({ journals: [] }, undefined, passphrase, true);
   }

@@ -6,7 +6,6 @@ import { programActorNames } from "#domain/access/role-permissions.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { ActSize } from "#http/approvals/request-size.ts";
-import { accountControlFrom } from "#state/feature-levels.ts";
 import type { BackupContext } from "./service.ts";
 
 /**
@@ -32,7 +31,6 @@ export function measureRestore({ accounting }: BackupContext, by: Actor): ActSiz
   const waits =
     !programActorNames.has(by.name) &&
     asksApproval(accounting.query({ name: "approval-rule" })) &&
-    accounting.query({ name: "level" }) >= accountControlFrom &&
     !accounting.query({ name: "approvers", actor: by.name }).isAlone;
   return waits ? { kind: "restore", people: 0 } : undefined;
 }

@@ -6,7 +6,6 @@ import type { BoxContents } from "#domain/boxes/cluster-view.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import { describeSetting } from "#http/change-settings.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import { theftsFrom } from "#state/feature-levels.ts";
 import { listUnchangedSecrets } from "#upkeep/secret-withdrawal.ts";
 import { listSiteSecrets, type SiteSecret } from "#upkeep/site-secrets.ts";
 import { type Language, say } from "#words/say.ts";
@@ -53,7 +52,7 @@ export function startKeyPlaceReport(core: StartupCore, readPlace: () => Promise<
   const { accounting, box } = core;
   const report = async (): Promise<void> => {
     const keyPlace = await readPlace();
-    if (!keyPlace || accounting.query({ name: "level" }) < theftsFrom) return;
+    if (!keyPlace) return;
     if (keyPlace !== accounting.query({ name: "box", id: box })?.keyPlace)
       await accounting.execute({ name: "report-box", by: { kind: "box", name: box }, box, keyPlace });
   };

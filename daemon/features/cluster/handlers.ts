@@ -17,7 +17,6 @@ import { offlinePolicy } from "#offline/index.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused } from "#runtime/sheets/unused.ts";
-import { theftsFrom } from "#state/feature-levels.ts";
 import { say } from "#words/index.ts";
 import { describeContents, inspectStolenBox } from "./box-contents.ts";
 import { describeForecast } from "./forecast-sentence.ts";
@@ -72,8 +71,6 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
     (await cluster.setRole(params.box, "observer", by)) ?? { done: true },
 
   "DELETE /api/v1/cluster/boxes/{box}": async (context, { params, query: { reason, stolen }, by }) => {
-    if (stolen && context.accounting.query({ name: "level" }) < theftsFrom)
-      return refuse("upgrade-under-way");
     const inspect = stolen ? (box: BoxRecord) => inspectStolenBox(context, box) : undefined;
     return (await context.cluster.remove(params.box, reason, by, inspect)) ?? { done: true };
   },

@@ -23,7 +23,6 @@ import { deviceOf } from "#domain/printers/printing.ts";
 import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
 import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
 import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
-import { copyRecallsFrom } from "#state/feature-levels.ts";
 import type { Query } from "#state/queries.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
@@ -117,10 +116,8 @@ export class Copiers {
 
   /** Unlocks the copiers at a terminal for a user. Returns undefined if this box counts none of them. */
   visit(terminal: TerminalName, visitor: CopierUser): CopierSessionHandle | undefined {
-    const { accounting } = this.#parts;
     if (!this.isCountedAt(terminal)) return undefined;
-    // Below this level, credit that is set aside could not pay for the copies.
-    if (accounting.query({ name: "level" }) >= copyRecallsFrom) this.#parts.notePresence?.(visitor.user);
+    this.#parts.notePresence?.(visitor.user);
     const visit: TerminalSession = { terminal, visitor, handles: new Map() };
     this.#sessions.add(visit);
     for (const running of this.#running.values()) startSessionAt(running, visit);

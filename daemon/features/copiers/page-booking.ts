@@ -8,7 +8,6 @@ import type { Money } from "#domain/money/money.ts";
 import type { Copier, CopierService } from "#domain/printers/copier.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { uuidv7 } from "#runtime/random.ts";
-import { copyRunsFrom } from "#state/feature-levels.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
 import type { CopierSession } from "./sessions.ts";
@@ -48,10 +47,10 @@ export class PageBooking {
    * Pages that cannot be booked now are retried later.
    */
   async bookDue(unsettled: readonly CopierSession[]): Promise<void> {
-    const { file, clock, copier, accounting } = this.#parts;
+    const { file, clock, copier } = this.#parts;
     const now = clock.now();
     if (now - this.#triedAt < bookingRetryMs) return;
-    const isBrief = copier.interface === "codes" || accounting.query({ name: "level" }) < copyRunsFrom;
+    const isBrief = copier.interface === "codes";
     const mayGoOn = ({ job, service, at, user, activity, purse }: UnbookedPages): boolean =>
       job === undefined &&
       Math.abs(now - at) < (isBrief || service !== "copy" ? jobGapMs : runPauseMs) &&

@@ -8,7 +8,6 @@ import { minuteMs } from "#domain/time-units.ts";
 import type { DocumentPeers } from "#printing/jobs/remote-documents.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
-import { scanNoticesFrom } from "#state/feature-levels.ts";
 import type { Copiers } from "./copiers.ts";
 import { counterSupportOf } from "./profiles.ts";
 
@@ -46,7 +45,7 @@ export class ScanNotices {
         : this.#noteAt(copier.box, copier.name, isRunning));
     } catch (error) {
       log.warn("the box that counts a copier was not told of a scan", { copier: copier.name, error });
-      return accounting.query({ name: "level" }) < scanNoticesFrom;
+      return false;
     }
   }
 

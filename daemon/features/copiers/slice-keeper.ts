@@ -7,7 +7,6 @@ import { money, zero } from "#domain/money/money.ts";
 import type { CopierTerms } from "#domain/printers/copier.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { Command } from "#state/commands.ts";
-import { copierSlicesFrom, copyRunsFrom } from "#state/feature-levels.ts";
 import { priceUnbookedPages, sumQuotaUse } from "./allowed-functions.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import type { PageBookingParts } from "./page-booking.ts";
@@ -109,15 +108,12 @@ export class SliceKeeper {
   }
 
   /** A cut-off box is refused, and copies within its allowances. */
-  async #send({ capped, ...slice }: Slice): Promise<void> {
+  async #send(slice: Slice): Promise<void> {
     const { accounting, clock, copier, by, log } = this.#parts;
-    const level = accounting.query({ name: "level" });
-    if (level < copierSlicesFrom) return;
-    const quotas = level < copyRunsFrom ? {} : defined({ capped });
     await accounting
-      .execute({ name: "reserve-copies", by, copier: copier.name, ...slice, ...quotas })
+      .execute({ name: "reserve-copies", by, copier: copier.name, ...slice })
       .catch((error: unknown) => {
-        const unanswered = { slice: { ...slice, ...quotas }, at: clock.monotonic() };
+        const unanswered = { slice, at: clock.monotonic() };
         this.#unanswered.set(`${slice.user} ${slice.purse}`, unanswered);
         log.info("money for copies is reserved later", { copier: copier.name, error });
       });

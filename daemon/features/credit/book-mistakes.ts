@@ -68,8 +68,6 @@ export async function correctMistakes(
     if (debit === undefined) continue;
     const reason = say(language, `mistakes.${kind}`, { receipt: "", till: "" });
     const outcome = await accounting.execute({ name: "correct-credit", by, row, debit, reason });
-    // Debits wait until every box is upgraded, and stay listed. The answer still counts what was booked.
-    if (isRefusal(outcome) && outcome.refused === "upgrade-under-way" && corrected > 0) break;
     if (isRefusal(outcome)) return outcome;
     corrected += outcome.corrected;
   }

@@ -25,11 +25,7 @@ export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>
  * because each grant is booked only once, whichever box submits it.
  */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
-  if (
-    accounting.query({ name: "box", id: box })?.role === "observer" ||
-    accounting.query({ name: "level" }) < 2
-  )
-    return;
+  if (accounting.query({ name: "box", id: box })?.role === "observer") return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
     const { users, next } = accounting.query({ name: "due-grants", limit: batchSize, ...defined({ after }) });
     if (users.length > 0)

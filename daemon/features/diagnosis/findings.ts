@@ -96,7 +96,7 @@ function mergeAlike(
   }));
 }
 
-/** For a box that gives no findings, such as one of an older version, lists the incidents that it has open. */
+/** For a box that gives no findings, lists the incidents that it has open. */
 async function askBox(
   context: DiagnosisContext,
   { id, name }: BoxRecord,

@@ -2,7 +2,6 @@
 import { type IncidentTexts, isIncidentMailDue } from "#domain/reports/mail-queue.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import { sharedFindingsFrom } from "#state/feature-levels.ts";
 import { type Language, languages, say } from "#words/index.ts";
 import { checkBox, checkSite } from "./checks.ts";
 import { explainFinding } from "./explanation.ts";
@@ -124,16 +123,14 @@ export class IncidentReporter {
       if (urgent.has(incident)) continue;
       const ending = judgeEnding(incident, { ...evidence, since, wasSeen: this.#seen.has(incident) });
       if (ending === "open") continue;
-      const mayEndUnsolved = accounting.query({ name: "level" }) >= sharedFindingsFrom;
       const hasSuccessor = [...mine].some(
         ([other, later]) => later.isMailed && later.since > since && isSameProblem(other, incident),
       );
-      if (mayEndUnsolved && (ending === "unsolved" || hasSuccessor))
+      if (ending === "unsolved" || hasSuccessor)
         changes.set(`${incident} unsolved`, () =>
           accounting.execute({ ...command, incident, isUnsolved: true }),
         );
-      else if (ending === "solved")
-        changes.set(`${incident} solved`, () => accounting.execute({ ...command, incident }));
+      else changes.set(`${incident} solved`, () => accounting.execute({ ...command, incident }));
     }
     return changes;
   }

@@ -7,10 +7,8 @@ import { maySendSourceSecret, refuseWithoutSecret } from "#domain/access/secret-
 import { defined } from "#domain/defined.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { Source } from "#domain/people/user-source.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { choiceToStore } from "#features/lists/index.ts";
+import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
-import { listKeysFrom } from "#state/feature-levels.ts";
 import { withCertificateEnd } from "./cloud-findings.ts";
 import type { sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
@@ -18,7 +16,6 @@ import { isKeyOf } from "./sources/client-certificate.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
 import { listServers } from "./sources/ldap-servers.ts";
 import { type DirectoryOptions, directoryOptions } from "./sources/ldap-settings.ts";
-import { hasReadingOptions, type ListOptions } from "./sources/list-options.ts";
 import { isSourceProblem, type SourceProblem } from "./sources/source-problem.ts";
 import { decryptSource } from "./sources/source-secrets.ts";
 
@@ -34,14 +31,11 @@ export async function saveSource(
 ): Promise<Source | Refusal> {
   const before = context.accounting.query({ name: "source", source: name });
   const { directory, cloud, scim, list, password, clientKey, version, ...rest } = change;
-  const { creditAs, ...listOptions } = list ?? {};
-  const choice = checkListOptions(context, listOptions) ?? choiceToStore(context, creditAs);
-  if (isRefusal(choice)) return choice;
   const options =
     directory ??
     (cloud && withCertificateEnd(cloud, password)) ??
     scim ??
-    (list && { box: context.box, ...listOptions, ...choice });
+    (list && { box: context.box, ...list });
   const kind = directory ? "directory" : cloud ? "cloud" : scim ? "scim" : list ? "list" : before?.kind;
   if (kind === undefined || [directory, cloud, scim, list].filter(Boolean).length > 1)
     return refuse("bad-input", { field: "directory" });
@@ -72,12 +66,6 @@ function checkClientCertificate(directory: DirectoryOptions | undefined, key = "
     return badInput("clientCertificate", "needs-tls");
   return isKeyOf(directory.clientCertificate, key) ? undefined : badInput("clientKey", "client-key");
 }
-
-/** Refuses settings of a list that some box of the cluster cannot read yet. */
-export const checkListOptions = ({ accounting }: Core, options: Partial<ListOptions>): Refusal | undefined =>
-  hasReadingOptions(options) && accounting.query({ name: "level" }) < listKeysFrom
-    ? refuse("upgrade-under-way")
-    : undefined;
 
 const encryptPassword = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
   password === undefined ? {} : { secret: password === "" ? "" : secrets.encrypt(password) };

@@ -1,12 +1,10 @@
 // The API handlers of the first-run feature.
 import type { Core } from "#core.ts";
 import { kindOf } from "#domain/boxes/establishment.ts";
-import { precautionSteps } from "#domain/boxes/precautions.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
 import { makeRecoveryCode, openSession } from "#features/sign-in/index.ts";
 import type { Handlers } from "#http/handler.ts";
-import { precautionsFrom } from "#state/feature-levels.ts";
 import { placePresets } from "#words/place-kinds.ts";
 import { claimBox } from "./box-claim.ts";
 import { describeSchool, listFirstSteps } from "./checklist.ts";
@@ -34,9 +32,6 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
   "GET /api/v1/first-run/steps": async (context) => ({ steps: await listFirstSteps(context) }),
 
   "PUT /api/v1/first-run/steps/{step}": async (context, { params, body, by }) => {
-    const isPrecaution = precautionSteps.some((step) => step === params.step);
-    if (isPrecaution && context.accounting.query({ name: "level" }) < precautionsFrom)
-      return refuse("upgrade-under-way");
     const outcome = await context.accounting.execute({ name: "decline-first-step", by, ...params, ...body });
     return isRefusal(outcome) ? outcome : { steps: await listFirstSteps(context) };
   },

@@ -7,7 +7,7 @@ import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { noSuchUser } from "#http/find-user.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import { reservedAmount } from "./api-release-checks.ts";
-import { assignJob, findNewOwner } from "./job-changes.ts";
+import { findNewOwner } from "./job-changes.ts";
 import { deleteSoon, keepJob } from "./job-stop.ts";
 import type { JobAct } from "./routes/acts.ts";
 import type { JobsContext } from "./service.ts";
@@ -77,7 +77,16 @@ async function actOnJob(
       return toZeroOrRefusal(await keepJob(context, job, by));
     case "assign":
       if (to === undefined) return noSuchUser(action.login);
-      return toZeroOrRefusal(await assignJob(context, { by, id, job, user: to, reason: action.reason }));
+      return toZeroOrRefusal(
+        await context.accounting.execute({
+          name: "assign-job",
+          by,
+          id,
+          job,
+          user: to,
+          reason: action.reason,
+        }),
+      );
     case "move":
       return toZeroOrRefusal(
         await accounting.execute({ name: "move-job", by, id, job, queue: action.queue }),

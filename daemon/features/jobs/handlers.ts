@@ -1,10 +1,11 @@
 // The API handlers of the jobs feature.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, type UserId, userAccount } from "#domain/ids.ts";
-import { defaultDeletionReason, type Job } from "#domain/jobs/job.ts";
+import { defaultDeletionReason, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
   jobDetailsOf,
   listPriceLines,
@@ -23,7 +24,7 @@ import { chooseActivity, chooseJobPurse, releaseOwnJob, releaseView } from "./ap
 import { actOnJobs } from "./bulk-actions.ts";
 import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
 import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
-import { assignJob, changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
+import { changeOwnJob, chooseQueue, findNewOwner } from "./job-changes.ts";
 import { describeJob } from "./job-details.ts";
 import { listJobs } from "./job-list.ts";
 import { quoteJobs } from "./job-quotes.ts";
@@ -36,7 +37,7 @@ import {
   withOwnJob,
 } from "./job-refs.ts";
 import { prepareOwnRest, prepareRest } from "./job-rests.ts";
-import { checkDisowning, deleteSoon, keepJob, stopJob } from "./job-stop.ts";
+import { deleteSoon, keepJob, stopJob } from "./job-stop.ts";
 import { buildEndedJobView, buildJobView, toJobFieldView } from "./job-view.ts";
 import { listJobWays } from "./job-ways.ts";
 import { chargeOf, findLastPrint, summarizeUse } from "./my-history.ts";
@@ -210,7 +211,13 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
     withJob(context, params.job, async (job) => {
       const user = findNewOwner(context, body.login);
       if (isRefusal(user)) return user;
-      const outcome = await assignJob(context, { by, job: job.id, user, reason: body.reason });
+      const outcome = await context.accounting.execute({
+        name: "assign-job",
+        by,
+        job: job.id,
+        user,
+        reason: body.reason,
+      });
       return isRefusal(outcome) ? outcome : buildJobView(context, outcome, language);
     }),
 
@@ -378,7 +385,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
       const deletion = { job: job.id, by, reason: "deleted by its owner" };
       if (!query.notMine) return deleteSoon(context, deletion, query.undo, language);
       return (
-        checkDisowning(context, job) ??
+        (mayDisown(job) ? undefined : refuse("job-not-possible")) ??
         deleteSoon(context, { ...deletion, disownedBy: me.id }, query.undo, language)
       );
     }),

@@ -3,8 +3,7 @@
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import type { CommandId, JobId, PrinterName, QueueName, UserId } from "#domain/ids.ts";
-import { refuseIfOwnerOnly } from "#domain/jobs/delegation.ts";
+import type { PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import { type PageLayout, type Ticket, withLayout } from "#domain/jobs/document.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { parseRanges } from "#domain/jobs/options/page-ranges.ts";
@@ -24,15 +23,6 @@ export function findNewOwner(core: Core, typed: string): UserId | Refusal {
   const user =
     core.accounting.query({ name: "user-by-login", login: typed }) ?? findVisitorByCode(core, typed);
   return user?.id ?? withUser(core, typed, ({ id }) => id);
-}
-
-/** Gives a job to another user. An older box that leads would also give away a private one. */
-export async function assignJob(
-  { accounting }: Core,
-  command: { by: Actor; id?: CommandId; job: JobId; user: UserId; reason: string },
-): Promise<Job | Refusal> {
-  const job = accounting.query({ name: "job", id: command.job });
-  return (job && refuseIfOwnerOnly(job)) ?? accounting.execute({ name: "assign-job", ...command });
 }
 
 /** Applies an owner's changes to a job's print options, and records their answers to the job's questions. */

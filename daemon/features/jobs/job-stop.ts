@@ -3,7 +3,7 @@
 import { mayUndo } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, JobId, UserId } from "#domain/ids.ts";
-import { isHeld, isPendingDeletion, type Job, mayDisown } from "#domain/jobs/job.ts";
+import { isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
@@ -11,7 +11,6 @@ import { printerDisplayName } from "#http/printer-titles.ts";
 import type { StoppedView } from "#http/schemas/shapes.ts";
 import type { StopRequest } from "#printing/jobs/stop-printing.ts";
 import { isFault } from "#runtime/faults.ts";
-import { disowningFrom } from "#state/feature-levels.ts";
 import type { Language } from "#words/index.ts";
 import { stoppedSentence } from "#words/printing/stopped.ts";
 import type { JobsContext } from "./service.ts";
@@ -56,12 +55,6 @@ interface Deletion {
   readonly id?: CommandId;
   /** The owner who says that the job is not theirs. It then only leaves their list. */
   readonly disownedBy?: UserId;
-}
-
-/** Refuses at once what `disown-job` would refuse after the time for an undo. */
-export function checkDisowning({ accounting }: JobsContext, job: Job): Refusal | undefined {
-  if (!mayDisown(job)) return refuse("job-not-possible");
-  return accounting.query({ name: "level" }) < disowningFrom ? refuse("upgrade-under-way") : undefined;
 }
 
 /**

@@ -1,9 +1,10 @@
 // A job as its owner sees it in the portal.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { layoutOf } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
-import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
+import { hasStrength, isHeld, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
@@ -19,7 +20,6 @@ import type { Language } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { printersForJob } from "./job-printers.ts";
-import { checkDisowning } from "./job-stop.ts";
 import { buildJobView, countImpressions, describeLoss, toJobFieldView } from "./job-view.ts";
 import { listJobOptions } from "./print-options-view.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
@@ -65,7 +65,7 @@ export function buildMyJobView(
       ? { later: job.holdUntil }
       : {}),
     ...(isHeld(job) && lock ? { lock } : {}),
-    ...(checkDisowning(context, job) ? {} : { mayDisown: true as const }),
+    ...(mayDisown(job) ? { mayDisown: true as const } : {}),
     ...(facts ? { documentPages: facts.pages.length } : {}),
   };
 }

@@ -54,7 +54,6 @@ export function libraryAtVoters(
       }
       return accounting.query({ name: "user", id: verdict.id }) ?? "away";
     },
-    // An older voter ignores the card, and its answer has none.
     test: async (card) => (await call<LibraryTrial>(testPath, { card })) ?? { problem: "cut-off" },
     // The voter that asked reports the problem.
     lastProblem: () => undefined,

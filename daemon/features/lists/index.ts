@@ -13,7 +13,7 @@ import { SchoolYear } from "./year/school-year.ts";
 
 export { forEachConcurrently } from "./concurrency.ts";
 export type { BookedCredit } from "./credit/booked-lists.ts";
-export { canBook, choiceToStore, creditTermsOf } from "./credit/credit-choice.ts";
+export { canBook, creditTermsOf } from "./credit/credit-choice.ts";
 export { measureGifts, type TermsChange } from "./credit/listed-gifts.ts";
 export { handlers } from "./handlers.ts";
 export type { ImportedPins } from "./imported-pins.ts";

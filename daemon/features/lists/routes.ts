@@ -3,7 +3,7 @@ import { importRoutes } from "./routes/imports.ts";
 import { newcomerRoutes } from "./routes/newcomers.ts";
 import { schoolYearRoutes } from "./routes/school-year.ts";
 
-export { importFields, syncedFields } from "./reading/import-fields.ts";
+export { importFields } from "./reading/import-fields.ts";
 export { creditAs, importQuery } from "./routes/imports.ts";
 export { readingQuery } from "./routes/list-reading.ts";
 

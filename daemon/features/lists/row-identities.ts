@@ -10,7 +10,6 @@ import type { PersonSource, User } from "#domain/people/user.ts";
 import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
 import { cellsOfField } from "#runtime/sheets/table.ts";
-import { listKeysFrom } from "#state/feature-levels.ts";
 import {
   createPersonReader,
   dropSharedAddresses,
@@ -346,9 +345,7 @@ function toIdentity(
   const kept = (user?.listKeys ?? []).filter((key) => !(key.slice(0, key.indexOf(".")) in keys));
   const listKeys = [...kept, ...Object.values(keys)].sort();
   const storesKeys =
-    Object.keys(keys).length > 0 &&
-    !sources.some(({ fields }) => fields.includes("listKeys")) &&
-    accounting.query({ name: "level" }) >= listKeysFrom;
+    Object.keys(keys).length > 0 && !sources.some(({ fields }) => fields.includes("listKeys"));
   const end = endsAt ?? (isActive && isEnded && !isProtected ? 0 : undefined);
   return { login, ...defined({ endsAt: end }), ...(storesKeys ? { listKeys } : {}) };
 }

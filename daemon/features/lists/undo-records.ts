@@ -73,7 +73,7 @@ export interface UnitStep {
   readonly isNew: boolean;
   /** The budget that was opened, with its first balance. */
   readonly budget?: { readonly amount: Money; readonly unlimited?: true; readonly refill?: Refill };
-  /** The quota that was set instead, below the feature level of budgets. `before` is absent if there was none. */
+  /** The quota that an older version set instead. `before` is absent if there was none. */
   readonly quota?: { readonly before?: Quota; readonly after: Quota };
 }
 

@@ -12,7 +12,6 @@ import { listDevices } from "#features/reports/index.ts";
 import { dayAt } from "#runtime/days.ts";
 import { filterInTurns } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
-import { deviceIdentitiesFrom } from "#state/feature-levels.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 import { loadWaitingReadings, maxWaitingReadings, saveWaitingReadings } from "./waiting-readings.ts";
 
@@ -142,8 +141,7 @@ export class MeterRounds {
       const last = accounting.query({ name: "meter", printer })?.recent.at(-1)?.serial;
       return last !== undefined && values.serial !== undefined && values.serial !== last ? values : undefined;
     }
-    if (values.serial !== undefined || accounting.query({ name: "level" }) < deviceIdentitiesFrom)
-      return values;
+    if (values.serial !== undefined) return values;
     const { identity } = accounting.query({ name: "printer", printer }) ?? {};
     return { ...values, ...defined({ device: identity?.serial ?? identity?.uuid ?? values.model }) };
   }

@@ -6,12 +6,9 @@ import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { publicOrigin } from "#features/network/index.ts";
 import { type Language, say } from "#words/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
-import type { TrialNote } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { ContractTrialView } from "./routes/contracts.ts";
 import type { PaymentsContext } from "./service.ts";
-
-const notesOfOlderBox: readonly TrialNote[] = [{ name: "page-untried" }, { name: "payment" }];
 
 export async function runContractTrial(
   context: PaymentsContext,
@@ -26,7 +23,7 @@ export async function runContractTrial(
     ...defined({ notified: publicOrigin(context) }),
   });
   if (isRefusal(outcome)) return outcome;
-  const { known, notes = notesOfOlderBox } = outcome;
+  const { known, notes } = outcome;
   const checks = trialResults.flatMap((result) =>
     notes
       .filter(({ name }) => resultsOfTrialNotes[name] === result)

@@ -16,10 +16,7 @@ import type {
   TrialNote,
 } from "./provider-interface.ts";
 
-/**
- * A request to test a payment contract (the site's account with a payment provider). A request from a box
- * running an older version has only the `contract` field.
- */
+/** A request to test a payment contract (the site's account with a payment provider). */
 export interface TrialRequest {
   readonly contract: ContractName;
   /**
@@ -37,11 +34,8 @@ export interface TrialRequest {
 
 export interface TrialOutcome {
   readonly known: string;
-  /**
-   * What the test found. Absent in a response from a box running an older version, which only checks that the
-   * provider knows the contract.
-   */
-  readonly notes?: readonly TrialNote[];
+  /** What the test found. */
+  readonly notes: readonly TrialNote[];
 }
 
 interface Trial {

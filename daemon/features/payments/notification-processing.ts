@@ -25,8 +25,7 @@ export interface NotificationArrival {
 export interface ForwardedNotification {
   readonly contract: ContractName;
   readonly notification: PaymentNotification;
-  /** Absent if the forwarding box runs an earlier version. */
-  readonly arrival?: NotificationArrival;
+  readonly arrival: NotificationArrival;
 }
 
 /**
@@ -94,7 +93,7 @@ export class NotificationHandler {
     // A signature is valid only if it was recent when the notification arrived. First check it against the
     // arrival time that the receiving box recorded. That box's clock may have been wrong, so then try this
     // box's current time minus how long the notification has waited.
-    for (const at of arrival ? [arrival.at, clock.now() - arrival.waitedMs] : [clock.now()]) {
+    for (const at of [arrival.at, clock.now() - arrival.waitedMs]) {
       const result = check(contract, notification, at);
       if (result === "nothing") return "heard";
       if (result !== "forged") return (await this.handleChecked(contract, result, notification)) ?? "heard";
@@ -104,10 +103,7 @@ export class NotificationHandler {
     const mentionedId = findPaymentIdIn(notification);
     const payment = mentionedId && records.find(mentionedId);
     if (payment && !(await bookkeeper.refreshPayment(payment))) return "heard";
-    if (
-      !arrival ||
-      arrival.contractStamp === contractStampOf(accounting.query({ name: "payment-contract", contract }))
-    )
+    if (arrival.contractStamp === contractStampOf(accounting.query({ name: "payment-contract", contract })))
       return "forged";
     return (await this.#recordFinding("unverified", contract, notification)) ?? "heard";
   }

@@ -22,7 +22,6 @@ import { inTurns } from "#runtime/event-loop.ts";
 import { sendForData } from "#runtime/outgoing/http-client.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { uuidv7 } from "#runtime/random.ts";
-import { spendableChangeFrom } from "#state/feature-levels.ts";
 import type { Language } from "#words/index.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { reviewPayments } from "./chargeback-polling.ts";
@@ -272,7 +271,7 @@ export class OnlinePayments {
     const provider = findPaymentProvider(
       accounting.query({ name: "payment-contract", contract })?.provider ?? "",
     );
-    return provider?.refund !== undefined && accounting.query({ name: "level" }) >= spendableChangeFrom;
+    return provider?.refund !== undefined;
   }
 
   /** Refunds what ended visits have left of their payments, and checks the last hour's refunds. */

@@ -287,14 +287,10 @@ export class Bookkeeper {
     if (refusal || (payment.mode !== "live" && report.mode !== "live")) return refusal;
     const { doubt } = change;
     const amounts = doubt === "payment" ? {} : this.#amountsOf(report);
-    const unrecorded = await this.recordFinding(
+    return this.recordFinding(
       buildFinding(payment, doubt === "account" ? "account" : "mismatch", { doubt, ...amounts }),
       source,
     );
-    // While the cluster is being upgraded, recording a problem for an administrator (a finding) can be
-    // refused. That is not an error here: the payment is already in the state "doubt", and its finding is
-    // recorded once every box supports findings.
-    return source === "question" && unrecorded?.refused === "upgrade-under-way" ? undefined : unrecorded;
   }
 
   async #credit(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
@@ -391,9 +387,7 @@ export class Bookkeeper {
       total,
       reason: "",
     });
-    // Ignore `no-such-thing`: it comes from a voting box that runs an earlier version of Quoin and does not
-    // support this check.
-    return isRefusal(outcome) && outcome.refused !== "no-such-thing" ? outcome : undefined;
+    return isRefusal(outcome) ? outcome : undefined;
   }
 
   /**

@@ -163,7 +163,6 @@ export const payments = {
   "contracts.trial.disputes-unreadable": "Disputes could not be read. Give the key that permission.",
   "contracts.trial.endpoint-missing": "No active webhook has this address. Add it: {detail}",
   "contracts.trial.events-missing": "Add these events to the webhook: {detail}",
-  "contracts.trial.page-untried": "That a payment page opens. Update all boxes, then test again.",
   "contracts.trial.page-left-open": "That a page ends. This provider lets the test page expire.",
   "contracts.trial.payment": "That a real payment is accepted and credited. Pay a small amount yourself.",
   "contracts.trial.test-mode": "That live payments work. This contract is not live.",

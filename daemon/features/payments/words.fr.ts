@@ -169,8 +169,6 @@ export const payments: Translation<typeof english> = {
   "contracts.trial.disputes-unreadable": "Impossible de lire les litiges. Donnez ce droit à la clé.",
   "contracts.trial.endpoint-missing": "Aucun webhook actif n'a cette adresse. Ajoutez-la : {detail}",
   "contracts.trial.events-missing": "Ajoutez ces événements au webhook : {detail}",
-  "contracts.trial.page-untried":
-    "L'ouverture d'une page de paiement. Mettez à jour tous les boîtiers, puis recommencez.",
   "contracts.trial.page-left-open": "La fin d'une page. Ce prestataire laisse expirer la page de test.",
   "contracts.trial.payment": "Qu'un vrai paiement soit accepté et crédité. Payez vous-même un petit montant.",
   "contracts.trial.test-mode": "Les paiements en production. Ce contrat n'est pas en service.",

@@ -13,7 +13,6 @@ import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
 import { noSuchUser } from "#http/find-user.ts";
 import type { BulkResultView } from "#http/schemas/bulk-actions.ts";
 import type { Command } from "#state/commands.ts";
-import { optionalActivitiesFrom } from "#state/feature-levels.ts";
 import { closeUser } from "./account-closing.ts";
 import type { UserAct } from "./routes/user-acts.ts";
 
@@ -71,8 +70,6 @@ async function actOnUser(
   }
   const change = profileChangeOf(user, action);
   if (!change) return checkCanLeave(core, user, action) ?? user;
-  if (change.optionalActivities && accounting.query({ name: "level" }) < optionalActivitiesFrom)
-    return refuse("upgrade-under-way");
   // Adding or removing writes the whole list, so it must not overwrite a change that was made meanwhile.
   const seen = action.act === "join" || action.act === "leave" ? { version: user.version ?? 1 } : {};
   return accounting.execute({ name: "change-user", by, id, user: user.id, change, ...seen });

@@ -4,11 +4,9 @@ import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import type { Outcome } from "#state/commands.ts";
-import { cardReplacementsFrom } from "#state/feature-levels.ts";
 import type { CardClaims } from "./card-conflicts.ts";
 import type { userRoutes } from "./routes/users.ts";
 
@@ -31,15 +29,9 @@ export async function addCard(
 ): Promise<Outcome<"add-card">> {
   const { accounting, cardClaims } = parts;
   const card = toStoredCard(parts, number);
-  const isAtOnce = replace && accounting.query({ name: "level" }) >= cardReplacementsFrom;
-  const options = defined({ endsAt, replace: isAtOnce || undefined });
-  let outcome = await accounting.execute({ name: "add-card", by, user, ...card, ...options });
+  const options = defined({ endsAt, replace: replace || undefined });
+  const outcome = await accounting.execute({ name: "add-card", by, user, ...card, ...options });
   cardClaims.recordOutcome(outcome, { user, ...card });
-  if (!replace || isRefusal(outcome)) return outcome;
-  // Other cards are left only in a cluster with older boxes.
-  for (const index of outcome.cards)
-    if (index !== card.index && !isRefusal(outcome))
-      outcome = await accounting.execute({ name: "remove-card", by, user, index });
   return outcome;
 }
 

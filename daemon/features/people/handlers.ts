@@ -14,7 +14,6 @@ import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "#htt
 import { toRefusalField } from "#http/previews.ts";
 import { finishInTurns, mapInTurns } from "#runtime/event-loop.ts";
 import type { Outcome } from "#state/commands.ts";
-import { loginChangesFrom } from "#state/feature-levels.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { closeUser, tryErasure } from "./account-closing.ts";
 import { previewUserAct } from "./act-preview.ts";
@@ -306,8 +305,6 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
       const { version, ...fields } = body;
-      if (fields.login && context.accounting.query({ name: "level" }) < loginChangesFrom)
-        return refuse("upgrade-under-way");
       const expectedVersion = version === undefined ? {} : { version };
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return toViewOrRefusal(

@@ -5,10 +5,9 @@ import { defined } from "#domain/defined.ts";
 import { money } from "#domain/money/money.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import type { Unit, UnitKind, UnitView } from "#domain/people/organisational-unit.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import type { ActSize } from "#http/approvals/request-size.ts";
-import { nestedGroupsFrom } from "#state/feature-levels.ts";
 
 type Links = Pick<Unit, "parents" | "department">;
 
@@ -41,9 +40,7 @@ export function resolveLinks(core: Core, name: string, typed: Links): Links | Re
   const isNew = typed.department && typed.department !== before?.department;
   const department = isNew ? findUnit(core, "department", typed.department)?.unit.name : typed.department;
   if (isNew && department === undefined) return notFound("department", typed.department);
-  if (core.accounting.query({ name: "level" }) >= nestedGroupsFrom) return defined({ parents, department });
-  // A box of an older version, if it decided the command, would store the links without following them.
-  return parents?.length || department ? refuse("upgrade-under-way") : {};
+  return defined({ parents, department });
 }
 
 /** Measures what a group's new parents or department give in a year, at most. */
@@ -78,7 +75,6 @@ export async function ensureDepartmentGroup(
   const [linked] = listLinkedGroups(core, department.unit);
   const known = linked === undefined ? undefined : findByName(groups, linked);
   if (known) return known;
-  if (accounting.query({ name: "level" }) < nestedGroupsFrom) return refuse("upgrade-under-way");
   const isTaken = (group: string): boolean => {
     const gifts = accounting.query({ name: "nesting-gifts", group: { name: group, department: name } });
     return (

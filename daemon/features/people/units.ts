@@ -11,7 +11,6 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Outcome } from "#state/commands.ts";
-import { audiencesFrom } from "#state/feature-levels.ts";
 import { resolveLinks } from "./nested-groups.ts";
 import type { UnitChange } from "./routes/units.ts";
 
@@ -73,9 +72,6 @@ export async function setUnit(
   if (isRefusal(manager)) return manager;
   const wrong = validateZone(zone);
   if (wrong) return wrong;
-  // An older voter would store the audience without heeding it.
-  if (rest.audience && core.accounting.query({ name: "level" }) < audiencesFrom)
-    return refuse("upgrade-under-way");
   const links = kind === "group" ? resolveLinks(core, name, defined({ parents, department })) : {};
   if (isRefusal(links)) return links;
   const known = core.accounting.query({ name: "boxes" });

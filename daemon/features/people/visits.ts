@@ -45,7 +45,7 @@ export interface Visitor {
  */
 const maxAttempts = 20;
 const maxCodeDigits = visitDigits(maxVisits, maxVisitHours);
-/** The first digits of a code are derived by themselves, as older boxes derive a whole code. */
+/** The first digits of a code are derived by themselves, as every release derives them. */
 const headDigits = 7;
 const loginDigits = 8;
 

@@ -2,12 +2,9 @@
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { PriceName } from "#domain/ids.ts";
-import { toTariffField } from "#domain/jobs/charges/price.ts";
-import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { beginningOf } from "#runtime/days.ts";
 import type { Outcome } from "#state/commands.ts";
-import { tariffsFrom } from "#state/feature-levels.ts";
 import type { priceRoutes } from "./routes/prices.ts";
 
 type PriceChange = Call<(typeof priceRoutes)["PUT /api/v1/prices/{price}"]>["body"];
@@ -20,16 +17,13 @@ export async function savePrice(
   by: Actor,
 ): Promise<Outcome<"set-price">> {
   const { version, from: day, tariff = {}, ...prices } = change;
-  // An older voter would store the field as it comes, and never price by it.
-  const hasTariffs = core.accounting.query({ name: "level" }) >= tariffsFrom;
-  if (!hasTariffs && toTariffField(tariff).tariff) return refuse("upgrade-under-way");
   const expectedVersion = version === undefined ? {} : { version };
   const from =
     day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, core.zone) } as const);
   return core.accounting.execute({
     name: "set-price",
     by,
-    profile: { name, ...prices, ...(hasTariffs ? { tariff } : {}), ...from },
+    profile: { name, ...prices, tariff, ...from },
     ...expectedVersion,
   });
 }

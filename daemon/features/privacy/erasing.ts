@@ -17,7 +17,6 @@ import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { closeForErasure } from "#features/people/index.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
-import { loginSpansFrom } from "#state/feature-levels.ts";
 import { listComputerNames, listUntaggedAddresses } from "./other-names.ts";
 import { judgeSpellings } from "./spellings.ts";
 
@@ -110,10 +109,7 @@ function sortLogins(accounting: PeopleState, user: User, all: readonly string[])
   return {
     logins: all.filter((login) => login !== "" && !isPassed(login)),
     since: isHeir ? Math.min(...spans.map(({ from }) => from)) : undefined,
-    passed:
-      accounting.query({ name: "level" }) < loginSpansFrom
-        ? []
-        : spans.filter(({ login, until }) => until !== noSpanEnd && isPassed(login)),
+    passed: spans.filter(({ login, until }) => until !== noSpanEnd && isPassed(login)),
   };
 }
 

@@ -16,7 +16,6 @@ import type { LogFiles } from "#runtime/logs/log-files.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Shutdown } from "#runtime/shutdown.ts";
-import { innerTextErasureFrom } from "#state/feature-levels.ts";
 import { expireBackups, saveErasedListBesideBackups } from "./backup-files.ts";
 import { eraseFromImportRecords } from "./erased-files.ts";
 import { createRecordEraser, jobFields } from "./erased-in-records.ts";
@@ -98,7 +97,6 @@ export function startPrivacyUpkeep(
   // Run at once when any box erases a user, so that each box deletes its own copies.
   const lastErasure = (): number => findLastErasure(parts);
   let known = lastErasure();
-  let knownLevel = parts.accounting.query({ name: "level" });
   // An erasure from just before the start, such as one that a restore made the box repeat, does not wait.
   const isRecent = Math.abs(clock.now() - known) < firstRunDelayMs;
   const stopFirst = clock.after(isRecent ? 0 : firstRunDelayMs, () => void task.runNow());
@@ -106,15 +104,12 @@ export function startPrivacyUpkeep(
   const unfollow = parts.accounting.follow(({ kind }) => {
     if (kind !== "config") return;
     const last = lastErasure();
-    const level = parts.accounting.query({ name: "level" });
-    // The end of an upgrade allows hiding what earlier erasures had to leave.
-    if (last > known || (last > 0 && level > knownLevel)) {
+    if (last > known) {
       void task.runNow();
       stopSecond();
       stopSecond = clock.after(secondRunDelayMs, () => void task.runNow());
     }
     known = last;
-    knownLevel = level;
   });
   shutdown.add("privacy", () => {
     unfollow();
@@ -222,12 +217,11 @@ export class PrivacyUpkeep {
   }
 
   async #deleteWords(due: Parameters<typeof withoutDueData>[1]): Promise<number> {
-    const { books, clock, accounting } = this.#parts;
-    const mayHide = accounting.query({ name: "level" }) >= innerTextErasureFrom;
+    const { books, clock } = this.#parts;
     let changed = 0;
     for (let first = 1; first <= books.rows; first += rowsPerBatch) {
       changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) =>
-        withoutDueData(row, due, mayHide),
+        withoutDueData(row, due, true),
       );
       await yieldToEventLoop();
     }

@@ -23,8 +23,7 @@ export interface UserScans {
   readonly scans: readonly Scan[];
   /** Scans that have no owner yet and that this user is allowed to claim. */
   readonly unclaimed: readonly Scan[];
-  /** Absent in the answer of an older box. */
-  readonly mayWaitAtDesk?: boolean;
+  readonly mayWaitAtDesk: boolean;
 }
 
 export interface PersonalScansParts extends Pick<Core, "box" | "log"> {
@@ -114,7 +113,7 @@ export class PersonalScans {
         this.#callPeer<UserScans>(box, listPath, { user }, { shown: browserToken }).catch(
           (error: unknown): UserScans => {
             this.#parts.log.warn("a box did not tell its scans", { box, error });
-            return { scans: [], unclaimed: [] };
+            return { scans: [], unclaimed: [], mayWaitAtDesk: false };
           },
         ),
       ),

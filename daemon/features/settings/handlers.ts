@@ -71,7 +71,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
     needsReauthentication: (_, { body }) => isSensitiveSetting(body.setting),
     handle: async (context, { body: { setting, box }, by, language }) => {
       const { sharedSettings, accounting } = context;
-      const meant = sharedSettings.isOn ? findMeantBox(context, box) : refuse("upgrade-under-way");
+      const meant = findMeantBox(context, box);
       if (isRefusal(meant)) return meant;
       const refused = await sharedSettings.choose(setting, { ...meant, by: by.name, accounting });
       return refused ?? buildSettingsView(context, language);
@@ -88,12 +88,12 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
 
 /** Finds the box that a request names. A name that fits two boxes means neither. */
 function findMeantBox(
-  { accounting, sharedSettings, box: here }: SettingsContext,
+  { accounting }: SettingsContext,
   named: string | undefined,
 ): { readonly box?: BoxId } | Refusal {
   if (named === undefined) return {};
   const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   const found = findNamedBox(members, named);
   if (isRefusal(found)) return found;
-  return sharedSettings.isOn || found.id === here ? { box: found.id } : refuse("upgrade-under-way");
+  return { box: found.id };
 }

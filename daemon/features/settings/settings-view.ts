@@ -3,11 +3,10 @@ import { commonSettings } from "#config/index.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { describeSetting, isObserver } from "#http/change-settings.ts";
+import { describeSetting } from "#http/change-settings.ts";
 import { byNameOf } from "#http/person-names.ts";
 import { maskUrlCredentials } from "#runtime/logs/log.ts";
 import type { SettingState } from "#settings/layered-settings.ts";
-import { findNoticeValue } from "#settings/recorded-settings.ts";
 import { type FoundSetting, isDecidedBySite, siteSettings } from "#settings/settings-in-state.ts";
 import { formatStored } from "#settings/shared-changes.ts";
 import { type Language, say } from "#words/index.ts";
@@ -20,25 +19,20 @@ export async function buildSettingsView(
   box = core.box,
 ): Promise<SettingsView> {
   const { startedAt, sharedSettings } = core;
-  const { isOn } = sharedSettings;
   const { revision } = box === core.box ? core.settings : sharedSettings.state.head;
-  const states = isOn
-    ? await listStates(core, box)
-    : core.settings.list().map((state) => withClusterValue(core, state));
+  const states = await listStates(core, box);
   return {
     revision,
     waits: states.some(({ waits }) => waits),
     startedAt,
     settings: states.map((state) => {
       const { changed, ...view } = buildSettingView(state, language);
-      if (isOn && state.source !== "file" && sharedSettings.isOverridden(state.name, box))
+      if (state.source !== "file" && sharedSettings.isOverridden(state.name, box))
         view.override = isDecidedBySite(state.name) ? "unused" : "in-force";
       return changed ? { ...view, changed: { ...changed, ...byNameOf(core, changed) } } : view;
     }),
-    boxes: isOn
-      ? sharedSettings.state.members.map(({ id, name }) => ({ id, name, here: id === core.box }))
-      : [],
-    differences: isOn ? listDifferenceViews(core, language) : [],
+    boxes: sharedSettings.state.members.map(({ id, name }) => ({ id, name, here: id === core.box })),
+    differences: listDifferenceViews(core, language),
   };
 }
 
@@ -71,20 +65,6 @@ function listDifferenceViews({ sharedSettings }: Core, language: Language): Sett
       ...defined({ where: own.where }),
     }));
   });
-}
-
-/**
- * Until the boxes share all settings, they share only the messages to people. Shows the cluster's value of
- * those, which an observer cannot change.
- */
-function withClusterValue(core: Core, state: SettingState): SettingState {
-  const recorded = findNoticeValue(core.accounting.query({ name: "notices" }), state.name);
-  if (recorded === undefined) return state;
-  const text = String(recorded);
-  if (isObserver(core)) return { ...state, text, source: "cluster" };
-  return text === state.text || state.source === "file"
-    ? { ...state, text }
-    : { ...state, text, source: "box" };
 }
 
 /**

@@ -2,8 +2,7 @@
 
 import type { IdentityProvider, ProviderKind } from "#domain/access/identity-provider.ts";
 import { defined } from "#domain/defined.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { federationsFrom } from "#state/feature-levels.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import { metadataDetailOf } from "#words/problems/metadata-problem.ts";
 import { downloadMetadata, isMetadataAddress } from "./providers/metadata-download.ts";
 import { type MetadataFailure, parseCertificates, readSamlMetadata } from "./providers/metadata-reader.ts";
@@ -35,13 +34,11 @@ export async function describeByMetadata(
   typed: Typed,
 ): Promise<Described | Refusal> {
   if (typed.metadata && typed.metadataAddress) return badInput("metadata", "metadata-twice");
-  const isAvailable = context.accounting.query({ name: "level" }) >= federationsFrom;
-  if (typed.metadata) return describePasted(typed.metadata, typed, before, isAvailable);
+  if (typed.metadata) return describePasted(typed.metadata, typed, before);
   const address = typed.metadataAddress ?? before?.metadataAddress ?? "";
   if (kind !== "saml" && typed.metadataAddress) return badInput("kind", "options", { options: "saml" });
   if (kind !== "saml" && address !== "") return { metadataAddress: "", metadataCertificate: "" };
-  if (address !== "")
-    return isAvailable ? describeAddress(context, address, before, typed) : refuse("upgrade-under-way");
+  if (address !== "") return describeAddress(context, address, before, typed);
   if (typed.metadataCertificate) return badInput("metadataAddress", "missing");
   // The address for answers belongs to the sign-out page with which it came.
   const hasOtherSignOut = (typed.signOut ?? before?.signOut) !== before?.signOut;
@@ -55,7 +52,6 @@ async function describePasted(
   metadata: string,
   typed: Typed,
   before: IdentityProvider | undefined,
-  signsOut: boolean,
 ): Promise<Described | Refusal> {
   const signers = typed.metadataCertificate || undefined;
   const only = await readSamlMetadata([metadata], { signers });
@@ -67,8 +63,7 @@ async function describePasted(
   if ("problem" in read) return refuseMetadata(read, "metadata");
   const { signOut, signOutAnswer, ...described } = read.described;
   const cleared = before?.metadataAddress || signers ? { metadataAddress: "", metadataCertificate: "" } : {};
-  // An older box would send people to the provider's sign-out without a request.
-  const takesSignOut = signsOut && (typed.signOut ?? signOut) === signOut;
+  const takesSignOut = (typed.signOut ?? signOut) === signOut;
   return {
     ...described,
     ...cleared,

@@ -9,7 +9,6 @@ import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/ref
 import { publicOrigin } from "#features/network/index.ts";
 import type { HandlerInput } from "#http/route.ts";
 import type { Outcome } from "#state/commands.ts";
-import { accountControlFrom } from "#state/feature-levels.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
 import { isSafeAddress } from "./providers/protocol.ts";
 import { extractSamlCertificates } from "./providers/saml-client.ts";
@@ -49,8 +48,7 @@ export async function setProvider(
 ): Promise<IdentityProvider | Refusal> {
   const before = context.accounting.query({ name: "provider", provider: name });
   // A stored service that says nothing of operators admits them, so a new one must say no.
-  const refusesOperators = !before && context.accounting.query({ name: "level" }) >= accountControlFrom;
-  const { forOperators = refusesOperators ? false : undefined, ...others } = change;
+  const { forOperators = before ? undefined : false, ...others } = change;
   const { metadata: _metadata, secret, version, fenced, kind: typedKind, ...typed } = others;
   const kind = typedKind ?? before?.kind;
   if (kind === undefined) return badInput("kind", "missing");

@@ -4,12 +4,11 @@ import type { StartupCore } from "#core.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { Copiers } from "#features/copiers/index.ts";
-import { boxOrigin, linkOrigin } from "#features/network/index.ts";
+import { linkOrigin } from "#features/network/index.ts";
 import type { CardBinding, CardReading } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
 import type { Printing } from "#printing/start.ts";
-import { copierTicketsFrom } from "#state/feature-levels.ts";
 import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { applyConfiguredTerminals } from "./configured-terminals.ts";
@@ -84,10 +83,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
   const walkUps = new WalkUpPoints({
     ...core,
     ...needs,
-    origin: (link) => {
-      const isForAnyBox = link === "receipt" || accounting.query({ name: "level" }) >= copierTicketsFrom;
-      return (isForAnyBox ? linkOrigin : boxOrigin)({ ...core, ...needs });
-    },
+    origin: () => linkOrigin({ ...core, ...needs }),
   });
   shutdown.add("photocopies without an account", () => walkUps.stop());
   const terminalSessions = new TerminalSessionLog(clock);

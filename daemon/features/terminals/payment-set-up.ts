@@ -43,7 +43,7 @@ export async function addPaymentDevice(
   const address = driver === driverOfKind.dispenser ? (device.address ?? "") : device.address;
   const refused =
     checkTerminal(context, terminal) ??
-    checkChanges(context, driver, defined({ address, options }), language) ??
+    checkChanges(driver, defined({ address, options }), language) ??
     checkKindIsFree();
   if (refused) return refused;
 
@@ -73,7 +73,7 @@ export async function changePaymentDevice(
   const setting = listPaymentSettings(context, terminal).find(({ name }) => name === device);
   const refused =
     checkTerminal(context, terminal) ??
-    (setting ? checkChanges(context, setting.driver, changes, language) : notFound("device", device)) ??
+    (setting ? checkChanges(setting.driver, changes, language) : notFound("device", device)) ??
     checkNobodyPays(context, request);
   if (refused) return refused;
   const address = changes.address && withPort(changes.address);
@@ -128,7 +128,6 @@ function checkIdle({ terminals, config }: TerminalsContext, terminal: TerminalNa
 }
 
 function checkChanges(
-  { sharedSettings }: TerminalsContext,
   driver: string,
   { address, options = {} }: Changes,
   language: Language,
@@ -141,10 +140,9 @@ function checkChanges(
     (driver === driverOfKind.dispenser &&
       URL.parse(`tcp://${withPort(address)}`)?.host === withPort(address));
   if (!isAddressRight) return refuse("bad-input", { field: "address" });
-  const { acceptor, validator, hoppers = [], refused = [] } = options;
+  const { acceptor, validator, hoppers = [] } = options;
   const addresses = [acceptor, validator, ...hoppers.map((hopper) => hopper.address)].filter(Boolean);
   if (new Set(addresses).size < addresses.length)
     return refuseFields([{ field: "options", detail: say(language, "payment-device.address-twice") }]);
-  // The former version does not know this option, so it waits until no box can fall back to that version.
-  return refused.length > 0 && !sharedSettings.isOn ? refuse("upgrade-under-way") : undefined;
+  return undefined;
 }

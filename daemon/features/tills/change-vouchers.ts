@@ -8,7 +8,6 @@ import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Visits } from "#features/people/index.ts";
 import { findVoucher, voucherIndex } from "#features/vouchers/index.ts";
 import type { Call } from "#http/handler.ts";
-import { spendableChangeFrom } from "#state/feature-levels.ts";
 import { chooseLanguage } from "#words/offered-languages.ts";
 import type { routes, TillVoucherView } from "./routes.ts";
 import { terminalTitleOf } from "./views.ts";
@@ -51,7 +50,6 @@ export async function takeVoucher(
   const found = findVoucher(context, code);
   if (!found) return refuse("voucher-unknown");
   if (!isChangeBatch(found.batch.id)) return refuse("voucher-not-here");
-  if (accounting.query({ name: "level" }) < spendableChangeFrom) return refuse("upgrade-under-way");
   const { amount } = found.voucher;
   if (copier !== undefined) {
     const point = listCopiers(context).includes(copier) ? walkUps.at(copier) : undefined;

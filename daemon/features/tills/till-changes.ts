@@ -5,10 +5,8 @@ import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, TillName } from "#domain/ids.ts";
 import { noAmounts, type Till } from "#domain/money/till.ts";
-import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
-import { refillsFrom } from "#state/feature-levels.ts";
 import type { routes } from "./routes.ts";
 
 type TillChange = Call<(typeof routes)["PUT /api/v1/tills/{till}"]>["body"];
@@ -35,7 +33,6 @@ export async function closeTill(
   { by, id }: { readonly by: Actor; readonly id: CommandId },
 ): Promise<Outcome<"close-till">> {
   const counted = { ...noAmounts, ...amounts };
-  if (topped && accounting.query({ name: "level" }) < refillsFrom) return refuse("upgrade-under-way");
   const count = { counted, left: left ?? counted.cash, ...defined({ topped }) };
   return accounting.execute({ name: "close-till", by, id, till, ...count });
 }

@@ -1,7 +1,7 @@
 // Works out from the state where each box stands in a rollout.
 import type { Accounting } from "#accounting.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
-import { type BoxStage, isFailure, isOverdue, type Rollout, rolloutLevel } from "#domain/boxes/rollout.ts";
+import { type BoxStage, isFailure, isOverdue, type Rollout } from "#domain/boxes/rollout.ts";
 import type { BoxId } from "#domain/ids.ts";
 
 export interface BoxProgress extends Pick<BoxRecord, "id" | "name"> {
@@ -25,12 +25,11 @@ export function listProgress(
     .filter(({ id, removed }) => !removed || id === turn?.box);
   const voters = members.filter(({ role }) => role === "voter");
   const isVoterDown = voters.some(({ id }) => id !== turn?.box && isSilent(id));
-  const stageOf = ({ id, role, level = rolloutLevel, awaited }: BoxRecord): BoxStage => {
+  const stageOf = ({ id, role, awaited }: BoxRecord): BoxStage => {
     if (turn?.box === id) return isOverdue(turn, now) ? "overdue" : "installing";
     const report = accounting.query({ name: "update-report", box: id });
     const stage = report?.round === round ? report.stage : "fetching";
     if (stage === "installed" || isFailure(stage)) return stage;
-    if (level < rolloutLevel) return "too-old";
     if (awaited || isSilent(id)) return "silent";
     return stage === "ready" && role === "voter" && isVoterDown ? "held" : stage;
   };

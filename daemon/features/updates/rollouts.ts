@@ -1,9 +1,9 @@
 // Begins a rollout with a file that was uploaded to this box, or that it found on the site's server.
 import type { Accounting } from "#accounting.ts";
-import { isNewOffer, isRolloutOpen, type Rollout, rolloutLevel } from "#domain/boxes/rollout.ts";
+import { isNewOffer, isRolloutOpen, type Rollout } from "#domain/boxes/rollout.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type BundleHeader, isOlderRelease, type Release } from "#update-format/bundle.ts";
 import type { MemberParts } from "./rollout-member.ts";
 import { type BoxProgress, listProgress } from "./rollout-progress.ts";
@@ -20,26 +20,17 @@ export interface Rollouts {
   take(document: AsyncIterable<Uint8Array>, sender?: Sender): Promise<Release | Refusal>;
   /** Says whether a file on the site's server is worth its download. */
   wants(header: BundleHeader): boolean;
-  /** Names the boxes whose version keeps the cluster from having rollouts. */
-  listOldBoxes(): readonly string[];
   listBoxes(rollout: Rollout): readonly BoxProgress[];
 }
 
 export function openRollouts(parts: MemberParts): Rollouts {
   const { accounting, box, files, updates, clock } = parts;
-  const hasLevel = (): boolean => accounting.query({ name: "level" }) >= rolloutLevel;
-  const listOldBoxes = (): readonly string[] =>
-    (hasLevel() ? [] : accounting.query({ name: "boxes" }))
-      .filter(({ removed, level = 1 }) => !removed && level < rolloutLevel)
-      .map(({ name }) => name);
 
   const announce = async (header: BundleHeader, sender: Sender | undefined): Promise<Release | Refusal> => {
     const { version, built, architecture, edition, sha256 } = header;
     const release = { version, built };
     const running = (await updates.running()) ?? { version: parts.version, built };
     if (isOlderRelease(release, running)) return refuseFile("older");
-    const names = listOldBoxes().join(", ");
-    if (names !== "") return refuse("update-old-boxes", { names });
     const input = { box, release, file: { architecture, ...defined({ edition }), sha256 } };
     const outcome = sender
       ? await sender.accounting.execute({ name: "start-rollout", by: sender.by, ...input })
@@ -52,9 +43,8 @@ export function openRollouts(parts: MemberParts): Rollouts {
     wants(header) {
       const rollout = accounting.query({ name: "rollout" });
       const isBehind = rollout && isRolloutOpen(rollout) && isOlderRelease(header, rollout.release);
-      return hasLevel() && !isBehind && !rollout?.turn && isNewOffer(rollout, header, header);
+      return !isBehind && !rollout?.turn && isNewOffer(rollout, header, header);
     },
-    listOldBoxes,
     listBoxes: (rollout) => listProgress(parts, rollout, clock.now()),
   };
 }

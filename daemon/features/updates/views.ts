@@ -38,13 +38,6 @@ const describeFailedCheck = (lack: TrialFailure, language: Language): string =>
 
 export function toRolloutView({ accounting, rollouts }: UpdatesContext, language: Language): RolloutView {
   if (!rollouts) return { state: "alone", sentence: say(language, "refused.update-alone"), boxes: [] };
-  const names = rollouts.listOldBoxes().join(", ");
-  if (names !== "")
-    return {
-      state: "too-old",
-      sentence: say(language, "refused.update-old-boxes.names", { names }),
-      boxes: [],
-    };
   const rollout = accounting.query({ name: "rollout" });
   if (!rollout) return { state: "none", sentence: say(language, "refused.update-none"), boxes: [] };
   const boxes = isRolloutOpen(rollout) ? rollouts.listBoxes(rollout) : [];

@@ -2,7 +2,6 @@
 // installing before it asks the others, so of two that begin together at least one is refused.
 import type { ClusterAccess } from "#boxes/engine.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
-import { rolloutLevel } from "#domain/boxes/rollout.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 
@@ -29,12 +28,11 @@ export async function checkOtherVoters(
   return names.length > 0 ? refuse("update-voter-away", { names: names.join(", ") }) : undefined;
 }
 
-async function askIfSteady(peers: UpdatePeers, { id, level = 1 }: BoxRecord): Promise<boolean> {
+async function askIfSteady(peers: UpdatePeers, { id }: BoxRecord): Promise<boolean> {
   try {
     const reply = await peers.call(id, path, { timeoutMs });
     return (await reply.json<{ isSteady: boolean }>()).isSteady;
-  } catch (error) {
-    // An older version can show only that it runs. A newer one lacks the route only while it starts.
-    return level < rolloutLevel && (error as { readonly code?: unknown }).code === "no-route";
+  } catch {
+    return false;
   }
 }

@@ -69,8 +69,6 @@ export const updates = {
 
   "refused.update-alone": "This box works alone. Update only this box.",
   "refused.update-none": "No update of all boxes is running.",
-  "refused.update-old-boxes": "Some boxes are too old for a shared update. Update them first.",
-  "refused.update-old-boxes.names": "Too old for a shared update: {names}. Update each in its own console.",
   "refused.update-voter-away": "Another main box is off or updating. Try again when it is back.",
   "refused.update-voter-away.names":
     "Another main box is off or updating: {names}. Try again when it is back.",
@@ -111,8 +109,6 @@ export const updates = {
   "doctor.update-stopped.remedy": "Resume or cancel the update.",
   "doctor.update-left-out": "Version {version} can't be installed on {names}.",
   "doctor.update-left-out.remedy": "{why}",
-  "doctor.update-old-boxes": "Too old for shared nightly updates: {names}.",
-  "doctor.update-old-boxes.remedy": "Update each in its own console.",
   "doctor.update-failed": "{sentence}",
   "doctor.update-failed.remedy": "Install the update again, or a newer one.",
   "cli.option.update.all": "All boxes, one after the other; without a file, show their progress",

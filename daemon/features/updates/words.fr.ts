@@ -80,10 +80,6 @@ export const updates: Translation<typeof english> = {
 
   "refused.update-alone": "Ce boîtier fonctionne seul. Mettez à jour ce boîtier seulement.",
   "refused.update-none": "Aucune mise à jour des boîtiers n'est en cours.",
-  "refused.update-old-boxes":
-    "Des boîtiers sont trop anciens pour une mise à jour commune. Commencez par eux.",
-  "refused.update-old-boxes.names":
-    "Version trop ancienne sur {names}. Faites la mise à jour dans la console de chacun.",
   "refused.update-voter-away":
     "Un autre boîtier principal est éteint ou se met à jour. Réessayez à son retour.",
   "refused.update-voter-away.names":
@@ -125,8 +121,6 @@ export const updates: Translation<typeof english> = {
   "doctor.update-stopped.remedy": "Reprenez ou annulez la mise à jour.",
   "doctor.update-left-out": "La version {version} ne peut pas être installée sur {names}.",
   "doctor.update-left-out.remedy": "{why}",
-  "doctor.update-old-boxes": "Version trop ancienne pour les mises à jour communes : {names}.",
-  "doctor.update-old-boxes.remedy": "Faites la mise à jour dans la console de chacun.",
   "doctor.update-failed": "{sentence}",
   "doctor.update-failed.remedy": "Réinstallez la mise à jour, ou une plus récente.",
   "cli.option.update.all": "Tous les boîtiers, l'un après l'autre ; sans fichier, afficher l'avancement",

@@ -4,7 +4,6 @@ import type { Accounting } from "#accounting.ts";
 import { createDigitCode, createVoucherCode, normalizeVoucherCode } from "#domain/money/voucher-code.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
-import { spendableChangeFrom } from "#state/feature-levels.ts";
 
 /**
  * Derives a batch's codes from the site's secret, so that sheets can be reprinted without storing the codes.
@@ -31,9 +30,7 @@ export const findVoucher = ({ accounting, secrets }: VoucherParts, code: string)
 export function deriveLeftoverVoucherCode(parts: VoucherParts, command: string): string {
   const random = digest(parts.secrets.mac(`voucher of ${command}`));
   const lettered = createVoucherCode(random);
-  const hasLetters =
-    parts.accounting.query({ name: "level" }) < spendableChangeFrom || findVoucher(parts, lettered);
-  return hasLetters ? lettered : createDigitCode(random);
+  return findVoucher(parts, lettered) ? lettered : createDigitCode(random);
 }
 
 const digest = (mac: string): Uint8Array => createHash("sha256").update(mac).digest();

@@ -16,7 +16,6 @@ import { findReach } from "#http/operator-scope.ts";
 import { toTimeRange } from "#http/report-period.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import { dayAt } from "#runtime/days.ts";
-import { budgetsFrom } from "#state/feature-levels.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetView, budgetRoutes } from "./routes/budgets.ts";
@@ -85,8 +84,7 @@ export function* listBudgets(
     accounting.query({ name: "quota-lines", owner }).map((line) => ({ line, owner })),
   );
   const part = ({ left, limit }: QuotaLine): number => (limit === 0 ? 0 : left / limit);
-  const mayConvert = accounting.query({ name: "level" }) >= budgetsFrom;
-  const convertible = yield* mapInSteps(mayConvert ? owners : [], (owner) =>
+  const convertible = yield* mapInSteps(owners, (owner) =>
     accounting.query({ name: "convertible-quota", owner }),
   );
   return {

@@ -6,14 +6,13 @@ import type { CommandId } from "#domain/ids.ts";
 import type { BudgetStanding } from "#domain/limits/budget.ts";
 import { type BudgetOwner, isSameBudget, toBudgetName } from "#domain/limits/purse.ts";
 import type { Money } from "#domain/money/money.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import type { Command } from "#state/commands.ts";
-import { budgetGroupsFrom } from "#state/feature-levels.ts";
 import { say } from "#words/index.ts";
 import type { BudgetView, budgetRoutes, UnbudgetedView } from "./routes/budgets.ts";
 
@@ -71,9 +70,6 @@ export async function saveBudget(
   { version, manager, others, ...terms }: BudgetTerms,
   by: Actor,
 ): Promise<BudgetView | Refusal> {
-  // An older voter would store the groups without heeding them.
-  if (terms.groups && core.accounting.query({ name: "level" }) < budgetGroupsFrom)
-    return refuse("upgrade-under-way");
   const outcome =
     others || manager
       ? await openTogether(

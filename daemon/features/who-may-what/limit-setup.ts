@@ -2,12 +2,11 @@
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import { isEverybody, type QuotaOwner } from "#domain/limits/quota.ts";
+import type { QuotaOwner } from "#domain/limits/quota.ts";
 import { badInput, notFound, refuse } from "#domain/refusal.ts";
 import { findPrinterGroup } from "#features/printers/index.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
-import { everybodyQuotaFrom, neverRightsFrom } from "#state/feature-levels.ts";
 import { zoneOf } from "./quota-owner-lookup.ts";
 import type { quotaRoutes } from "./routes/quotas.ts";
 import type { rightRoutes } from "./routes/rights.ts";
@@ -22,8 +21,6 @@ export async function saveQuota(
 ): Promise<Outcome<"set-quota">> {
   const { version, sheets, now, span, offered, beyond, ...limits } = change;
   if (beyond !== undefined && !offered) return refuse("bad-input", { field: "beyond" });
-  if (isEverybody(owner) && core.accounting.query({ name: "level" }) < everybodyQuotaFrom)
-    return refuse("upgrade-under-way");
   const quota = {
     owner,
     limits,
@@ -72,12 +69,6 @@ export async function saveRight(
   }
   const printerGroup = typed === undefined ? undefined : findPrinterGroup(core, typed);
   if (typed !== undefined && printerGroup === undefined) return notFound("printer-group", typed);
-  // A box of an older version, if it decided this command, would drop the value without a word.
-  if (
-    Object.values(rest.ticks).includes("never") &&
-    core.accounting.query({ name: "level" }) < neverRightsFrom
-  )
-    return refuse("upgrade-under-way");
   const where = defined({ printer, printerGroup });
   return core.accounting.execute({
     name: "set-right",

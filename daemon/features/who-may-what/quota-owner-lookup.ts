@@ -17,7 +17,7 @@ export function withOwner<A>(
   return kind === "user" ? withUser(core, name, ({ id }) => act({ kind, name: id })) : act({ kind, name });
 }
 
-/** Returns the zone to save with a quota. Until the place has one, older boxes need that of the user's site. */
+/** Returns the zone to save with a quota. Until the place has one, that of the user's site serves. */
 export function zoneOf({ accounting, zone }: Core, { kind, name }: QuotaOwner): string {
   const ofPlace = accounting.query({ name: "calendar" }).zone;
   if (ofPlace !== undefined) return ofPlace;

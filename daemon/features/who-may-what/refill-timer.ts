@@ -4,7 +4,6 @@ import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
-import { optionalActivitiesFrom } from "#state/feature-levels.ts";
 
 const checkIntervalMs = 10 * 60_000;
 
@@ -15,7 +14,6 @@ export function startRefills(core: Core): ScheduledTask {
     if (accounting.query({ name: "box", id: box })?.role === "observer") return;
     const by = { kind: "box", name: box } as const;
     await bookRefills(core, by);
-    if (accounting.query({ name: "level" }) < optionalActivitiesFrom) return;
     for (const member of accounting.query({ name: "members-to-merge" }))
       await accounting.execute({ name: "merge-activity-member", by, member });
   };

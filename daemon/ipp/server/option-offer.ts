@@ -60,23 +60,3 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
     ),
   };
 }
-
-/**
- * The print options offered while some box of the cluster still runs an earlier software version. They are
- * only stapling and punching, with no choice of position on the page.
- */
-export function offerBasicOptions(printers: readonly OptionCapabilities[]): OptionOffer {
-  const finishes = listOfferedFinishes(printers).filter(
-    (finish) => finish === "staple" || finish === "punch",
-  );
-  return {
-    trays: [],
-    paperTypes: [],
-    outputBins: [],
-    finishes,
-    orientations: [],
-    scalings: [],
-    uncollated: false,
-    specialPaper: [],
-  };
-}

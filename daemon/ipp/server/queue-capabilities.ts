@@ -17,9 +17,8 @@ import type { Capabilities, RasterKinds } from "#domain/printers/printer-capabil
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
 import { a4, letter, type Media, unionOfMedia } from "#ipp-protocol/media.ts";
-import { printOptionsFrom } from "#state/feature-levels.ts";
 import { placeUsage, usualPaper } from "#words/place-usage.ts";
-import { type OptionOffer, offerBasicOptions, offerOptions } from "./option-offer.ts";
+import { type OptionOffer, offerOptions } from "./option-offer.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
 export interface QueueOffer {
@@ -78,7 +77,7 @@ const numberUpLayouts: readonly number[] = [1, 2, 4, 6, 9, 16];
  */
 const offerCache = new WeakMap<
   Queue,
-  { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }
+  { readonly printers: readonly Printer[]; readonly offer: QueueOffer }
 >();
 
 /**
@@ -93,15 +92,13 @@ export function getQueueOffer(
     .map((printer) => ask({ name: "printer", printer }))
     .filter((printer) => printer !== undefined);
   const cached = offerCache.get(queue);
-  const level = ask({ name: "level" });
   if (
     cached?.printers.length === printers.length &&
-    cached.level === level &&
     printers.every((printer, i) => printer === cached.printers[i])
   )
     return cached.offer;
-  const offer = buildOffer(queue, printers, reads, ask({ name: "engines" }), level);
-  offerCache.set(queue, { printers, level, offer });
+  const offer = buildOffer(queue, printers, reads, ask({ name: "engines" }));
+  offerCache.set(queue, { printers, offer });
   return offer;
 }
 
@@ -113,7 +110,6 @@ function buildOffer(
   printers: readonly Printer[],
   reads: readonly DocumentFormat[],
   engines: readonly ConversionEngine[],
-  level: number,
 ): QueueOffer {
   const capabilities = printers.map((printer) => printer.capabilities ?? unknownPrinter);
   /**
@@ -165,8 +161,7 @@ function buildOffer(
     qualities: ([3, 4, 5] as const).filter(
       (quality) => quality === 4 || capabilities.some((each) => each.qualities?.includes(quality)),
     ),
-    options:
-      level < printOptionsFrom ? offerBasicOptions(capabilities) : offerOptions(capabilities, defaults),
+    options: offerOptions(capabilities, defaults),
     defaults,
     raster: findCommonRaster(
       capabilities.filter((each) => each.formats.includes("image/pwg-raster")),

@@ -14,7 +14,6 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import { documentLimitsFrom, keptPdfsFrom, questionsFrom } from "#state/feature-levels.ts";
 import { type HeaderAccount, HeaderAccountReader } from "../documents/driver-files/header-account.ts";
 import { type HeldDocument, streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
@@ -292,9 +291,7 @@ export class Arrivals {
   }
 
   #toProblem({ refused: problem, with: exceeds }: Refusal): Pick<JobDocument, "problem" | "exceeds"> {
-    if (problem !== "document-too-large" || !exceeds) return { problem };
-    if (this.#deps.accounting.query({ name: "level" }) >= documentLimitsFrom) return { problem, exceeds };
-    return { problem: exceeds["seconds"] ? "document-unreadable" : problem };
+    return problem === "document-too-large" && exceeds ? { problem, exceeds } : { problem };
   }
 
   /** A printer's code that no account has is the printer's business, and is stored nowhere. */
@@ -310,8 +307,7 @@ export class Arrivals {
   ): Promise<Pick<JobDocument, "facts" | "pdf"> | Refusal> {
     const { accounting, inspect, spool } = this.#deps;
     const queue = accounting.query({ name: "queue", queue: name });
-    const keepsPdf =
-      accounting.query({ name: "level" }) >= keptPdfsFrom && printsAsPdf(document.format, queue);
+    const keepsPdf = printsAsPdf(document.format, queue);
     await this.#batches.yieldToBurst();
     let picture: Uint8Array | undefined;
     let pdf: JobDocument["pdf"];
@@ -463,11 +459,7 @@ export class Arrivals {
     if (running.refused === "queue-paused") this.#paused.add(job.id);
     // These two mean that somebody else has released or deleted the job.
     const isOvertaken = running.refused === "job-not-found" || running.refused === "job-not-possible";
-    // Until jobs keep their questions, a later retry cannot know what the owner was told.
-    const isTold =
-      this.#deps.accounting.query({ name: "level" }) < questionsFrom
-        ? (this.#retries.get(job.id)?.times ?? 0) > 1
-        : running.refused === job.question?.refused;
+    const isTold = running.refused === job.question?.refused;
     // The job itself shows a lost document, since the rehearsal of a restore must mail nobody.
     if (!isOvertaken && !isTold && running.refused !== "document-lost") await this.#notifyOwner(job, running);
   }

@@ -5,7 +5,6 @@ import { answerDeadlineOf, suggestionWaitMs } from "#domain/jobs/job-question.ts
 import { approvedAt } from "#domain/limits/print-approval.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
-import { questionsFrom } from "#state/feature-levels.ts";
 import {
   type AutoPrintDeps,
   isHeldAsDuplicate,
@@ -36,8 +35,7 @@ const passingQuestions: ReadonlySet<RefusalCode> = new Set(["pool-stopped", "que
  */
 export function findUntoldQuestion(deps: QuestionDeps, job: Job, isUnderWay = false): Refusal | undefined {
   const { accounting } = deps;
-  if (!job.sender.user || !isMeantToPrint(deps, job) || accounting.query({ name: "level" }) < questionsFrom)
-    return undefined;
+  if (!job.sender.user || !isMeantToPrint(deps, job)) return undefined;
   if (isHeldAsDuplicate(deps, job)) return job.question ? undefined : refuse("job-sent-twice");
   if (!isNewlyGivenUp(deps, job, isUnderWay)) return undefined;
   const [only, another] = accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];

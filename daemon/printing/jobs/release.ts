@@ -12,7 +12,6 @@ import {
   withStop,
 } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
-import { checkReleaser } from "#domain/jobs/delegation.ts";
 import type { DocumentFormat, Ticket } from "#domain/jobs/document.ts";
 import { isHeld, type Job, type JobDocument, lockOf, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf, isFirstPart } from "#domain/jobs/job-parts.ts";
@@ -22,7 +21,6 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { longWorkPause } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
-import { reservedAheadFrom } from "#state/feature-levels.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";
@@ -251,8 +249,6 @@ export class Releases {
     ...request
   }: ReleaseRequest | IdempotentReleaseRequest): Promise<ReservationAnswer | Refusal> {
     const { accounting, box, locked, isLeaving, refuses, monitor } = this.#deps;
-    if (request.ahead && accounting.query({ name: "level" }) < reservedAheadFrom)
-      return refuse("upgrade-under-way");
     if (monitor) await monitor.verify(request.printer);
     const job = accounting.query({ name: "job", id: request.job });
     if (job && isHeld(job) && isLeaving?.(job.id)) return refuse("job-not-found");
@@ -261,12 +257,7 @@ export class Releases {
       if (request.by.kind === "operator") return refuse("job-password-wait", { number: job.number });
       if (locked?.(job)) return refuse("job-password-wait");
     }
-    const owner = job?.sender.user && accounting.query({ name: "user", id: job.sender.user });
-    // An older box that leads would not check the releaser.
-    const refusal =
-      job && isHeld(job)
-        ? (checkReleaser(job, request.by, owner) ?? refuses?.(job, request.printer))
-        : undefined;
+    const refusal = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
     const reserved =
       refusal ??
       (await accounting.execute({

@@ -9,7 +9,6 @@ import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
-import { reprintsFrom } from "#state/feature-levels.ts";
 import type { Intake } from "./intake.ts";
 import type { DocumentPeers } from "./remote-documents.ts";
 
@@ -76,7 +75,6 @@ export class Reprints {
     const { user, visit } = last.sender;
     const ended = accounting.query({ name: "ended-job", id: last.id });
     if (user === undefined || visit !== undefined || ended?.state !== "completed" || ended.restJob) return;
-    if (accounting.query({ name: "level" }) < reprintsFrom) return;
     const id = firstPartOf(last.id);
     const { document, ...first } = accounting.query({ name: "ended-job", id })?.job ?? ended.job;
     // Only a document whose PDF is kept is not inspected again.

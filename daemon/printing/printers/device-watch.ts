@@ -11,7 +11,6 @@ import {
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { deviceOf, isSameModel } from "#domain/printers/printing.ts";
 import { type Fault, isFault, printerFault } from "#runtime/faults.ts";
-import { deviceIdentitiesFrom } from "#state/feature-levels.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
 
 interface DeviceWatchDeps {
@@ -65,7 +64,6 @@ export class DeviceWatch {
     const printer = accounting.query({ name: "printer", printer: name });
     const found = this.#seen.get(name);
     if (!found || found.isMissing || found.uri !== printer?.uri || printer.identity) return;
-    if (accounting.query({ name: "level" }) < deviceIdentitiesFrom) return;
     try {
       await accounting.execute({
         name: "report-printer",

@@ -258,7 +258,6 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "disk-not-offered": conflict,
   "update-alone": conflict,
   "update-none": conflict,
-  "update-old-boxes": { ...conflict, more: { names: ["names"] } },
   "update-voter-away": { ...conflict, more: { names: ["names"] } },
   "update-unusable": { ...unusable, more: { detail: ["detail"] } },
   "password-wrong": { ipp: "client-error-document-password-error", http: 422 },

@@ -47,7 +47,7 @@ export async function joinAsMember(token: Token, name: string): Promise<Member> 
     log: silent,
   });
   peers.serve("health", async () => ({
-    body: { revision: 0, version: "0.1.0", undrained: 0, executor: false } satisfies Health,
+    body: { revision: 0, version: "0.1.0", undrained: 0, at: Date.now(), executor: false } satisfies Health,
   }));
   return { node, peers, voters: welcome.boxes };
 }

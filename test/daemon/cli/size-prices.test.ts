@@ -3,10 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { PriceName } from "#domain/ids.ts";
-import { money } from "#domain/money/money.ts";
 import { priceRoutes } from "#features/printers/routes/prices.ts";
-import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "../http/api-fixture.ts";
 import { runQuoinInProcess } from "./quoin.ts";
 
@@ -57,23 +54,6 @@ test("`quoin price import` replaces the stored prices of the sizes that a list g
   };
   assert.deepEqual(await importA3("0.50"), [{ a3: 2000 }, { "a3.color": 5000 }]);
   assert.deepEqual(await importA3("0.60"), [{ a3: 2000 }, undefined]);
-});
-
-test("a tariff is refused while an older box is in the cluster, by the handler and by the decision", async () => {
-  await using it = await startTestApi();
-  Object.assign(it.box.world.records.get(keys.meta)?.value ?? assert.fail(), { level: 4 });
-  const prices = { mono: money(500), color: money(3000) };
-  const put = async (tariff: object) =>
-    (await requestApi(it.socket, "PUT", "/api/v1/prices/school", { body: { ...prices, tariff } })).json;
-  assert.equal((await put({ "a3.color": 5000 })).code, "upgrade-under-way");
-  assert.equal((await put({})).version, 1);
-  const profile = { name: "school" as PriceName, tariff: { "a3.color": money(5000) } };
-  assert.deepEqual(
-    it.box.world.execute({ name: "set-price", by: { kind: "operator", name: "cli" }, profile }),
-    {
-      refused: "upgrade-under-way",
-    },
-  );
 });
 
 test("an unknown key is refused in every part of a price profile", () => {

@@ -23,7 +23,6 @@ import type {
 import type { Computers } from "#printing/jobs/job-sender.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import type { Command, CommandName, Outcome } from "#state/commands.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
 import type { Answer, Query, QueryName } from "#state/queries.ts";
 import { fullCapabilities, toner } from "./full-capabilities.ts";
 import { memoryOperators } from "./memory-operators.ts";
@@ -117,8 +116,6 @@ export class MemoryService implements PrintService {
     return queue;
   }
 
-  level = ownFeatureLevel;
-
   /** The hashes of personal addresses that somebody with fewer rights made. */
   readonly addressesOnHold = new Set<string>();
 
@@ -127,8 +124,6 @@ export class MemoryService implements PrintService {
 
   #answer(query: Query): unknown {
     switch (query.name) {
-      case "level":
-        return this.level;
       case "client-network":
         return findClientNetwork(openNetworks, query.address);
       case "sending-address":

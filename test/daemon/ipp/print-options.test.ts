@@ -184,13 +184,3 @@ test("a queue's default options are advertised and applied, unless the client ch
     "plain paper does not come from the tray with letterhead",
   );
 });
-
-test("a queue offers only plain stapling and punching while a box in the cluster runs an older version", async (t) => {
-  const { service, print, describe } = await startQueue(t);
-  service.level = 2;
-  assert.deepEqual(numbersOf(await describe(), "finishings-supported"), [3, 4, 5]);
-  const { ticket, ignored } = await print(keyword("output-bin", "stacker-1"));
-  assert.deepEqual([ticket, ignored.length], [plainTicket, 1]);
-  service.level = 3;
-  assert.equal((await print(keyword("output-bin", "stacker-1"))).ticket?.outputBin, "stacker-1");
-});

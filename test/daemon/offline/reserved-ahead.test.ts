@@ -10,7 +10,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import { declareDead } from "#offline/index.ts";
 import { Releases, type RunningRelease } from "#printing/jobs/release.ts";
 import type { Command } from "#state/commands.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { hall, printedEvidence } from "../state/school.ts";
 import { TestCopy } from "./cluster.ts";
@@ -18,13 +17,13 @@ import { silentLog } from "./journals.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 /** Amélie confirms j1, j2 and j3, at 0.15 each. j1 is printing until `goOn` is called. */
-async function confirmThree(t: TestContext, level = ownFeatureLevel) {
+async function confirmThree(t: TestContext) {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const read = (key: string): unknown =>
     JSON.parse(place.offline.replica.get(key)?.value ?? "null") ?? undefined;
   const query = ({ name, id }: { name: string; id: JobId & ReservationId }): unknown =>
-    name === "level" ? level : name === "job" || name === "reservation" ? read(keys[name](id)) : undefined;
+    name === "job" || name === "reservation" ? read(keys[name](id)) : undefined;
   const first = Promise.withResolvers<void>();
   const sent: string[] = [];
   const releases = new Releases({
@@ -156,10 +155,4 @@ test("a document that is stopped before its turn is not sent, and leaves no stop
     cluster.rows.filter(({ kind }) => kind === "attempt"),
     [],
   );
-});
-
-test("nothing is reserved ahead while an older box is in the cluster", async (t) => {
-  const { later, listHeld } = await confirmThree(t, 4);
-  assert.deepEqual(later, [{ refused: "upgrade-under-way" }, { refused: "upgrade-under-way" }]);
-  assert.deepEqual(listHeld(), ["j2", "j3"]);
 });

@@ -3,13 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "#accounting.ts";
-import type { Core } from "#core.ts";
 import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { plainTicket } from "#domain/jobs/document.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { assignJob } from "#features/jobs/job-changes.ts";
 import { Recovery } from "#printing/jobs/crash-recovery.ts";
 import { type Deliver, Releases } from "#printing/jobs/release.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
@@ -397,22 +395,14 @@ test("a job that is about to be deleted is not released", async () => {
   assert.equal(accounting.query({ name: "job", id: job.id })?.reservation, undefined);
 });
 
-test("a private job is refused to the desk before the leader is asked, which may be an older box", async () => {
+test("a private job is refused to the desk, and cannot be given to somebody else", async () => {
   const { deps, hold } = setUp();
   const { id: job, ticket } = hold("medical", ann, { confidential: true });
-  const asked: string[] = [];
-  const accounting: Accounting = {
-    ...deps.accounting,
-    execute: (command) => {
-      asked.push(command.name);
-      return deps.accounting.execute(command);
-    },
-  };
+  const { accounting } = deps;
   const deliver: Deliver = () => assert.fail("nothing is printed");
   const releases = new Releases({ accounting, spool, deliver, clock: deps.clock, log: discardingLog, box });
   const refusal = refuse("account-authorization-failed", { ownerOnly: 1 });
   assert.deepEqual(await releases.release({ job, printer: hall, ticket, by: operator }), refusal);
   const assignment = { by: operator, job, user: "u-bob" as UserId, reason: "asked" };
-  assert.deepEqual(await assignJob(partial<Core>({ accounting }), assignment), refusal);
-  assert.deepEqual(asked, ["record-refusal"]);
+  assert.deepEqual(await accounting.execute({ name: "assign-job", ...assignment }), refusal);
 });

@@ -34,20 +34,13 @@ test("a box that joins starts with the site's settings, and keeps those that it 
 });
 
 test("at the upgrade the site takes the values on which boxes agree, and somebody chooses among the others", async () => {
-  using site = new Site(3);
-  const a = await site.start("a", { own: "spool: { holdHours: 2 d }" });
-  const b = await site.start("b", {
-    own: "{ spool: { holdHours: 48 }, mail: { server: two.example, port: 25 } }",
+  using site = new Site();
+  const [a, b, c] = await site.startUpdated({
+    a: { own: "{ spool: { holdHours: 2 d }, mail: { server: smtp.one.example, password: first secret } }" },
+    b: { own: "{ spool: { holdHours: 48 }, mail: { server: two.example, port: 25 } }" },
+    c: { role: "observer", own: "language: en" },
   });
-  const c = await site.start("c", { role: "observer", own: "language: en" });
-  await a.set(mail);
-  await site.settle();
-  assert.equal(
-    [...site.world.records.keys()].some((key) => key.includes("settings")),
-    false,
-  );
-  site.setLevel(4);
-  await site.settle();
+  assert.ok(a && b && c);
   const servers = () =>
     [a, b, c].map(({ config: { mail } }) => `${mail.server} ${mail.port} ${mail.password}`);
   assert.deepEqual([c.config.spool.holdHours, a.config.language], [48, "en"]);
@@ -122,16 +115,18 @@ test("an observer gets only the secrets that it uses, and changes only its own s
 
 const library = { "library.url": "sip2s://catalogue.example:6443", "library.password": "for voters" };
 
-test("an observer keeps the library's password while older boxes may ask for it, and again as a voter", async () => {
-  using site = new Site(4);
-  const [a, b] = [await site.start("a"), await site.start("b", { role: "observer" })];
+test("an observer deletes the library's password that an earlier release gave it, and has it again as a voter", async () => {
+  using site = new Site();
+  const [a, voter] = [await site.start("a"), await site.start("b")];
   await a.set(library);
   await site.settle();
-  assert.equal(b.config.library.password, "for voters");
-  // This override copies the password into the observer's own settings.
-  assert.equal(await b.set({ "library.stopLost": "false" }), undefined);
-  site.setLevel(5);
+  // The box gets the password as a voter, and this override copies it into its own settings.
+  site.cutOff.add(voter.id);
+  assert.equal(await voter.set({ "library.stopLost": "false" }), undefined);
+  site.cutOff.clear();
   await site.settle();
+  assert.equal(voter.settings.own.values["library.password"], "for voters");
+  const b = await site.start("b", { role: "observer" });
   assert.deepEqual(listSecretsFor(a.shared.state, b.id), {});
   assert.deepEqual([b.config.library.password, b.settings.own.values["library.password"]], ["", undefined]);
   assert.deepEqual(b.shared.state.reportOf(b.id)?.refused, []);

@@ -45,12 +45,19 @@ export class Site implements Disposable {
   readonly #root = mkdtempSync(join(tmpdir(), "quoin-site-"));
   readonly #boxes = new Map<string, TestBox>();
 
-  constructor(level = ownFeatureLevel) {
-    this.setLevel(level);
+  constructor() {
+    this.world.apply(
+      new Map([[keys.meta, { level: ownFeatureLevel, incarnation: "first", currency: "EUR" }]]),
+    );
   }
 
-  setLevel(level: number): void {
-    this.world.apply(new Map([[keys.meta, { level, incarnation: "first", currency: "EUR" }]]));
+  /** Starts boxes whose files are from a release that shared no settings. None reports before all are members. */
+  async startUpdated(plans: Readonly<Record<string, BoxPlan>>): Promise<TestBox[]> {
+    for (const [name, { role = "voter" }] of Object.entries(plans))
+      this.world.apply(new Map([[keys.box(name as BoxId), { id: name, name, role }]]));
+    const boxes: TestBox[] = [];
+    for (const [name, plan] of Object.entries(plans)) boxes.push(await this.start(name, plan));
+    return boxes;
   }
 
   /** Starts a box, or starts it again. The box `a` decides. */

@@ -75,18 +75,21 @@ const trimAt = (place: BooksFixture, at: number) => trimStore({ ...place, clock:
 describe("idempotency records", () => {
   test("a top-up repeated after its idempotency record expired is credited once, even if its ledger row was anonymised", async () => {
     const place = await openBooksFixture(join(root, "nameless"));
-    const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
-      level: number;
-    };
-    const atLevel = (level: number) =>
-      place.store.commit({
-        compares: [],
-        writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level }) }],
-      });
-    await atLevel(1);
+    // The first release did not hide the ids of rows.
     await place.accounting.execute(topUp("http.test.before"));
+    const [stored] = (await place.store.range("/k/row/")).items.filter(({ value }) =>
+      value.includes('"top-up"'),
+    );
+    assert.ok(stored);
+    const { salt: _salt, ...row } = { ...JSON.parse(stored.value), id: "http.test.before/0" };
+    await place.store.commit({
+      compares: [],
+      writes: [
+        { key: stored.key, value: undefined },
+        { key: keys.row(row.id), value: JSON.stringify(row) },
+      ],
+    });
     await runKeeper(place);
-    await atLevel(2);
     await place.accounting.execute(topUp("http.test.since"));
     await runKeeper(place);
     const ids = [...place.books.rowsAfter(0)].flatMap(({ id, kind }) => (kind === "top-up" ? [id] : []));
@@ -411,20 +414,6 @@ describe("stored results of commands that write no ledger row", () => {
     assert.deepEqual(listActs(place), ["network set", "request remembered"]);
     assert.equal(await countIdempotencyRecords(place), 0);
     assert.match([...books.rowsAfter(0)].at(-1)?.id ?? "", /^executed\.[\w-]{43}\/0$/, "it names nobody");
-    await place.close();
-  });
-
-  test("cleanup deletes no stored command result while a box in the cluster runs an older version", async () => {
-    const place = await openBooksFixture(join(root, "rowless-level"));
-    await place.accounting.execute(command);
-    const meta = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as object;
-    const writes = [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: 2 }) }];
-    await place.store.commit({ compares: [], writes });
-    for (const _ of [1, 2]) {
-      assert.equal(await trimAfter(place, 61), 0);
-      await runKeeper(place);
-    }
-    assert.deepEqual(listActs(place), ["network set"]);
     await place.close();
   });
 });

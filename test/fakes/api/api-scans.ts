@@ -20,7 +20,7 @@ export const noScans: Scanning = {
   assign: refuseUnknownScan,
   remove: async () => undefined,
   personal: {
-    list: async () => ({ scans: [], unclaimed: [] }),
+    list: async () => ({ scans: [], unclaimed: [], mayWaitAtDesk: false }),
     act: (_, id) => refuseUnknownScan(id),
     read: (_, id) => refuseUnknownScan(id),
   },

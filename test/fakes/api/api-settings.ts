@@ -8,15 +8,17 @@ import type { BoxParts } from "./api-parts.ts";
 
 const emptyLog = { newestFirst: async function* () {}, oldest: async () => undefined };
 
+const settings = new BoxSettings(
+  { data: "nowhere", flags: {}, judge: () => [] },
+  loadLayers([]) as LayeredConfig,
+  {},
+);
+
 export const settingsWithoutFile: Pick<
   BoxParts,
   "settings" | "restart" | "logFiles" | "securityLog" | "routes" | "raftProgress"
 > = {
-  settings: new BoxSettings(
-    { data: "nowhere", flags: {}, judge: () => [] },
-    loadLayers([]) as LayeredConfig,
-    {},
-  ),
+  settings,
   restart: () => undefined,
   logFiles: { ...emptyLog, general: emptyLog },
   securityLog: emptyLog,
@@ -27,7 +29,9 @@ export const settingsWithoutFile: Pick<
 /** The box shares no settings, but it knows the cluster's members from the state. */
 export const unsharedSettings = (reader: StateReader): BoxParts["sharedSettings"] =>
   partial({
-    isOn: false,
+    of: async () => settings,
+    isOverridden: () => false,
+    listDifferences: () => [],
     get state() {
       return new SettingsInState(reader);
     },

@@ -26,7 +26,7 @@ export async function doDailyActs(school: School, year: number, day: number): Pr
   await takeMoney(school, year, day);
   for (const [n, login] of school.pupilsOf(year).entries()) await print(school, login, day + n);
   await teach(school, day);
-  if (school.hasBudgets) await closeMonths(school);
+  await closeMonths(school);
 }
 
 async function welcomePupils(school: School, year: number): Promise<void> {

@@ -57,8 +57,6 @@ export class School {
   readonly grounds: Grounds;
   /** What the boxes acknowledged at the till, as vouchers and as pay-outs. */
   readonly money = { till: 0, vouchers: 0, paidOut: 0 };
-  /** False while the boxes run a release that has no budgets and closes no months. */
-  hasBudgets = true;
 
   constructor(plan: SchoolPlan, grounds: Grounds) {
     this.plan = plan;

@@ -1,4 +1,4 @@
-// Lets three real boxes live many school years. They begin with the code of the second release and are upgraded
+// Lets three real boxes live many school years. They begin with the code of the last release and are upgraded
 // in the first year; one of them is replaced in the second. The run ends with the audit of the money.
 import { join } from "node:path";
 import { defaultRetention } from "#domain/people/personal-data-retention.ts";
@@ -6,7 +6,7 @@ import { dayMs, hourMs } from "#domain/time-units.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
-import { checkOutSecondRelease } from "#test/released/release-checkout.ts";
+import { checkOutLastRelease } from "#test/released/release-checkout.ts";
 import { bundleTestBox } from "#test/runner/box-program.ts";
 import { type SiteFacts, waitForFinalState } from "../final-state.ts";
 import type { Site } from "../site.ts";
@@ -44,7 +44,7 @@ export async function soakYears(
 ): Promise<Pick<SoakResult, "violations" | "kept">> {
   await using cleanup = new AsyncDisposableStack();
   const firstYear = Number(dateOf(systemClock.now()).slice(0, 4)) + 1;
-  const release = cleanup.use(await checkOutSecondRelease());
+  const release = cleanup.use(await checkOutLastRelease());
   const program = await bundleTestBox(join(import.meta.dirname, "../../.."), "years-box");
   const backups = cleanup.adopt(await newDirectory(), removeDirectory);
   const moved = await MovedSite.start(cleanup, release.program, startOfDay(firstYear, 1, 0, plan) - hourMs);
@@ -61,7 +61,6 @@ export async function soakYears(
   };
   let found: SiteFacts | undefined;
   try {
-    school.hasBudgets = false;
     await school.furnish();
     // The audit finds payments by their reasons, so those have to outlast the run.
     const money = Math.max(defaultRetention.money, plan.years * 366);
@@ -99,7 +98,6 @@ async function liveYear(
     await doDailyActs(school, year, day).catch(report);
     if (year === 1 && day === 1) {
       await moved.upgrade(program, ownFeatureLevel);
-      school.hasBudgets = true;
       say(`upgraded to level ${ownFeatureLevel}`);
     }
     if (year === 2 && day === 1) {

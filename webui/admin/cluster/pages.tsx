@@ -35,7 +35,7 @@ export const statusPages: readonly ConsolePage[] = [
       },
       { codes: ["on-stick"], label: "admin.fix.system", at: () => "/admin/system#disk" },
       {
-        codes: ["update-halted", "update-stopped", "update-left-out", "update-old-boxes", "update-failed"],
+        codes: ["update-halted", "update-stopped", "update-left-out", "update-failed"],
         label: "admin.fix.update",
         at: () => "/admin/system#update",
       },

@@ -35,7 +35,7 @@ const roleChoiceOf = ({ roles: userRoles, scope }: UserView): RoleChoice => ({
   departments: scope?.departments ?? [],
 });
 
-/** Leaves out a scope that has not changed, because boxes of an older release do not know the field. */
+/** Leaves out a scope that has not changed. */
 function toScopeField({ roles: chosen, sites, departments }: RoleChoice, saved: RoleChoice) {
   if (chosen.length === 0) return { scope: {} };
   const isSame = JSON.stringify([sites, departments]) === JSON.stringify([saved.sites, saved.departments]);

@@ -49,7 +49,6 @@ function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormVal
     ...(folder.path === "" && !scanning.folder
       ? {}
       : { folder: { ...folderSettings, ...(password === "" ? {} : { password }) } }),
-    // Only changed lists are sent, because a cluster with an older box refuses them.
     ...(cloudServers === before.cloudServers ? {} : { cloudServers: splitList(cloudServers) }),
     ...(recipients === before.recipients ? {} : { recipients: splitList(recipients) }),
   };

@@ -29,7 +29,7 @@ export function UpdateSection() {
   const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
   if (data === undefined || rollout === undefined) return null;
   const { running, last } = data;
-  const canUpdateAll = !isCutOff && rollout.state !== "alone" && rollout.state !== "too-old";
+  const canUpdateAll = !isCutOff && rollout.state !== "alone";
   return (
     <Section title={say("update.title")} id="update">
       {running === undefined ? (

@@ -13,7 +13,6 @@ import { createServiceNeedCheck, describeAdvice, listOfferedProviders } from "#f
 import { findNameByLogin } from "#http/person-names.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
-import { accountControlFrom, recoveryCodesFrom } from "#state/feature-levels.ts";
 import { formatDay } from "#words/format.ts";
 import { describeMetadataProblem } from "#words/problems/metadata-problem.ts";
 import type { Language } from "#words/say.ts";
@@ -32,7 +31,7 @@ export function* checkApprovals({ accounting, clock }: Core): Iterable<FindingFa
 
 /** Reports a site whose administrator could not get back in by a code. */
 export function* checkRecoveryCode({ accounting, scope }: Core): Iterable<FindingFacts> {
-  if (scope || accounting.query({ name: "level" }) < recoveryCodesFrom) return;
+  if (scope) return;
   if (accounting.query({ name: "claimed" }) !== undefined && !accounting.query({ name: "recovery-code" }))
     yield { level: "advice", code: "recovery-code" };
 }
@@ -166,7 +165,6 @@ export function* checkSignInServices(
   { accounting, clock }: Core,
   language: Language,
 ): Iterable<FindingFacts> {
-  if (accounting.query({ name: "level" }) < accountControlFrom) return;
   for (const provider of accounting.query({ name: "providers" })) {
     const { name: subject, title: name = subject, offered, operators, domain, fence } = provider;
     if (!offered) continue;

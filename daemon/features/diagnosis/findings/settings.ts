@@ -20,7 +20,6 @@ export function* checkSharedSettings(
   { sharedSettings, currency, clock }: SettingsFacts,
   language: Language,
 ): Iterable<FindingFacts> {
-  if (!sharedSettings.isOn) return;
   const { state } = sharedSettings;
   const { members } = state;
   const differences = sharedSettings.listDifferences();

@@ -28,7 +28,7 @@ export function* checkTakeovers(core: Core): Iterable<FindingFacts> {
 /** Asks again for the secrets that only the former voters had. The paused nightly backup asks for its own. */
 export function* checkLostSecrets(core: Core, language: Language): Iterable<FindingFacts> {
   const { accounting, box } = core;
-  if (!core.sharedSettings.isOn || isObserver(core)) return;
+  if (isObserver(core)) return;
   const { state } = core.sharedSettings;
   const lostSettings = sharedSettings.filter(({ name }) => {
     const found = state.resolve(box, name);

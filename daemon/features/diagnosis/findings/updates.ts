@@ -6,13 +6,10 @@ import type { DiagnosisContext } from "../service.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 
 export function* checkRollout(
-  { accounting, rollouts, config, cluster }: DiagnosisContext,
+  { accounting, rollouts, cluster }: DiagnosisContext,
   language: Language,
 ): Iterable<FindingFacts> {
   if (!rollouts) return;
-  const old = rollouts.listOldBoxes();
-  if (old.length > 0 && config.updates.server !== undefined)
-    yield { level: "advice", code: "update-old-boxes", facts: { names: joinNames(old) } };
   const rollout = accounting.query({ name: "rollout" });
   if (!rollout || !isRolloutOpen(rollout)) return;
   const { version } = rollout.release;
@@ -23,7 +20,7 @@ export function* checkRollout(
     yield { level: "needs", code: "update-halted", facts: { version, name: culprit.name, why } };
   } else if (rollout.state === "stopped")
     yield { level: "advice", code: "update-stopped", facts: { version } };
-  for (const obstacle of [...updateObstacles, "silent", "too-old"] as const) {
+  for (const obstacle of [...updateObstacles, "silent"] as const) {
     const names = boxes.filter(({ stage }) => stage === obstacle).map(({ name }) => name);
     if (names.length === 0) continue;
     // The boxes that a cut-off box cannot hear may well be installing the update.

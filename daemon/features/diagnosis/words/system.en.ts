@@ -5,7 +5,6 @@ export const system = {
   "settings.find": "Find a setting",
   "settings.fixed": "Change this in {where}.",
   "settings.fixed.flag": "Set by {where} on the command line.",
-  "settings.fixed.cluster": "Change this on a main box.",
   "settings.waits": "after a restart",
   "settings.changed.by": "changed by {by}, {at}",
   "settings.now": "Current value: {value}",

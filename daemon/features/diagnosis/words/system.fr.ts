@@ -9,7 +9,6 @@ export const system: Translation<typeof english> = {
   "settings.find": "Chercher un réglage",
   "settings.fixed": "À modifier dans {where}.",
   "settings.fixed.flag": "Défini par {where}, sur la ligne de commande.",
-  "settings.fixed.cluster": "À modifier sur un boîtier principal.",
   "settings.waits": "après un redémarrage",
   "settings.changed.by": "modifié par {by}, {at}",
   "settings.now": "Valeur actuelle : {value}",

@@ -1,17 +1,9 @@
 // Collects the further names by which the people of an LDAP directory sign in or write. Pure.
 import type { Entry } from "ldapts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
-import { cloudSourcesFrom } from "#state/feature-levels.ts";
 import { ldapValuesOf } from "./ldap-entry-mapping.ts";
 import { type DirectoryOptions, mappedAttributesOf } from "./ldap-settings.ts";
 import { type CheckedPerson, maxAliases, type PersonProblem } from "./source-person.ts";
-
-/**
- * Returns the options for a read at a feature level. While boxes of an earlier release are in the cluster, no alias is
- * read: they would store a person's hash without the aliases, and no later run would supply those.
- */
-export const withAliasesFor = (level: number, options: DirectoryOptions): DirectoryOptions =>
-  level < cloudSourcesFrom ? { ...options, attributes: { ...options.attributes, aliases: "" } } : options;
 
 /** Exchange writes each address with its kind, as in `smtp:nora@school.example` and `X500:/o=…`. */
 const toNames = (value: string): readonly string[] =>

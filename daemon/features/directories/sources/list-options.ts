@@ -2,7 +2,7 @@
 // user lists, and how it is read. Pure.
 import { z } from "zod";
 import { creditOrigins } from "#domain/money/credit-origin.ts";
-import { importFields, readingQuery, syncedFields } from "#features/lists/routes.ts";
+import { importFields, readingQuery } from "#features/lists/routes.ts";
 
 const { same: _same, ...readingOptions } = readingQuery;
 
@@ -31,12 +31,3 @@ export type ListOptions = z.output<typeof listOptions>;
 
 /** The operator's answers for rows in doubt. They hold for one run, and are never stored. */
 export type RowAnswers = ReadonlyMap<number, string>;
-
-/** The most columns that a box below feature level 3 takes. */
-const maxEarlierColumns = 100;
-
-/** Whether a box below feature level 3 could not read these settings. */
-export const hasReadingOptions = ({ columns = [], ...options }: Partial<ListOptions>): boolean =>
-  Object.keys(readingOptions).some((name) => name in options) ||
-  columns.length > maxEarlierColumns ||
-  columns.some((field) => field !== "" && !syncedFields.some((known) => known === field));

@@ -6,7 +6,6 @@ import type { Source } from "#domain/people/user-source.ts";
 import { recallSender } from "#features/lists/index.ts";
 import { cloudOptions } from "./clouds/cloud-settings.ts";
 import type { KnownUsers } from "./known-users.ts";
-import { withAliasesFor } from "./ldap-aliases.ts";
 import type { ReadEnd, ReadPage } from "./ldap-reader.ts";
 import { directoryOptions } from "./ldap-settings.ts";
 import type { ListFiles } from "./list-files.ts";
@@ -56,8 +55,9 @@ export async function openSource(
     };
   }
   const { readDirectory } = await loadDirectoryReader();
-  const readable = withAliasesFor(accounting.query({ name: "level" }), directoryOptions.parse(options));
-  return { pages: readDirectory({ options: readable, password, clientKey, clock, since }) };
+  return {
+    pages: readDirectory({ options: directoryOptions.parse(options), password, clientKey, clock, since }),
+  };
 }
 
 export async function openList(

@@ -10,7 +10,6 @@ import type { RowProblem } from "#features/lists/index.ts";
 import { isPin, unwrapCode } from "#runtime/sheets/cells.ts";
 import { findDamage } from "#runtime/sheets/damage.ts";
 import { truncateCell } from "#runtime/sheets/table.ts";
-import { windowsNamesFrom } from "#state/feature-levels.ts";
 
 /** A user as read from a source, before validation. */
 export interface FoundPerson {
@@ -113,13 +112,6 @@ export function checkPerson(
   };
   const person = { ...withoutPin, ...opening, ...aliases, login, fields: fields as SyncedFields };
   return { person: cards ? { ...person, cards } : person, problems };
-}
-
-/** Leaves out the Windows names until every box knows them. The first full read after that supplies them. */
-export function limitToLevel(checked: CheckedPerson, level: number): CheckedPerson {
-  if (level >= windowsNamesFrom || !checked.person) return checked;
-  const { windowsNames: _later, ...fields } = checked.person.fields;
-  return { ...checked, person: { ...checked.person, fields } };
 }
 
 /** Microsoft's name for a guest, and a Windows name, which is found by its login anyway. Nobody misses them. */

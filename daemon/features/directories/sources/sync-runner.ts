@@ -44,7 +44,7 @@ import {
   openList,
   openSource,
 } from "./source-opening.ts";
-import { limitToLevel, type PersonProblem } from "./source-person.ts";
+import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
 import {
   countPresent,
@@ -439,9 +439,8 @@ export class SourceRuns {
         const { marker, titles = new Map(), isWhole = false, unused } = value;
         return { comparison, known, units, sender, marker, titles, isWhole, unused };
       }
-      const level = this.#deps.accounting.query({ name: "level" });
       for await (const checked of inTurns(value)) {
-        comparison.add(limitToLevel(checked, level));
+        comparison.add(checked);
         const { person } = checked;
         const user = person && known.get(person.id)?.user;
         if (user) comparison.problems.push(...listUnbookedCredit(this.#deps, source.name, person, user));

@@ -1,14 +1,13 @@
 // Stores an uploaded list of users as the file of a user source, and starts synchronising from it.
 
 import type { Actor } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { choiceToStore } from "#features/lists/index.ts";
 import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import type { ListUploadQuery } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";
-import { checkListOptions } from "../source-setup.ts";
 import { type ListOptions, listOptions, maxListColumns } from "./list-options.ts";
 
 /** Returns the choices of an upload that stay with the source. What the upload does not say stays as it is. */
@@ -36,9 +35,13 @@ export async function runUploadedList(
   const file = (before && listOptions.safeParse(before.options).data?.file) ?? name;
   const bytes = await readUploadBytes(document);
   if (bytes === "too-large") return badInput("file", "list-too-large");
-  const choice = checkListOptions(context, toReadingOptions(query)) ?? choiceToStore(context, query.creditAs);
-  if (isRefusal(choice)) return choice;
-  const options = { ...before?.options, ...toReadingOptions(query), box, file, ...choice };
+  const options = {
+    ...before?.options,
+    ...toReadingOptions(query),
+    box,
+    file,
+    ...defined({ creditAs: query.creditAs }),
+  };
   const source = await accounting.execute({
     name: "set-source",
     by,

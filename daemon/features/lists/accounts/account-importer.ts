@@ -17,7 +17,6 @@ import { finishInTurns, yieldToEventLoop } from "#runtime/event-loop.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { openList } from "#runtime/sheets/sheet-reader.ts";
 import { findUnused, type UnusedParts } from "#runtime/sheets/unused.ts";
-import { budgetsFrom } from "#state/feature-levels.ts";
 import { type Language, say } from "#words/index.ts";
 import { forEachConcurrently } from "../concurrency.ts";
 import { type CreditSums, completeSums } from "../credit/credit-sums.ts";
@@ -92,12 +91,12 @@ export class AccountImporter {
     const { plan } = parsed;
     const { accounting, clock, random, records } = this.#deps;
     const id = uuidv7(clock.now(), random);
-    const steps = plan.units.filter(({ isNew, budget, quota }) => isNew || budget || quota);
-    const units = steps.map(({ kind, name, isNew, budget, quota }) => ({
+    const steps = plan.units.filter(({ isNew, budget }) => isNew || budget);
+    const units = steps.map(({ kind, name, isNew, budget }) => ({
       kind,
       name,
       isNew,
-      ...defined({ budget, quota }),
+      ...defined({ budget }),
     }));
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
@@ -133,11 +132,10 @@ export class AccountImporter {
 
   async #applyStep(step: AccountStep, by: Actor, id: CommandId): Promise<unknown> {
     const { accounting, language } = this.#deps;
-    const { kind, name, isNew, budget, quota, title, comment, closed } = step;
+    const { kind, name, isNew, budget, title, comment, closed } = step;
     const unit = { kind, name, ...defined({ title, comment }), ...(closed ? { closed } : {}) };
     const created = isNew ? await accounting.execute({ name: "set-unit", by, unit }) : undefined;
     if (isRefusal(created)) return created;
-    if (quota) return accounting.execute({ name: "set-quota", by, quota: quota.after });
     const reason = say(language, "budget.reason.imported");
     return (
       budget &&
@@ -165,10 +163,7 @@ export class AccountImporter {
       span,
       zone,
       quotas,
-      budgetOf:
-        accounting.query({ name: "level" }) < budgetsFrom
-          ? undefined
-          : (name) => accounting.query({ name: "budget", owner: { kind, name } }),
+      budgetOf: (name) => accounting.query({ name: "budget", owner: { kind, name } }),
       units: accounting.query({ name: "units", kind }),
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),
       groupsOf: (member) => accounting.query({ name: "groups-of", member }),

@@ -1,5 +1,4 @@
-// Plans what becomes of a shared account's balance: a budget that pays or, while some box of the cluster is too
-// old for budgets, a quota. Pure.
+// Plans what becomes of a shared account's balance: a budget that pays. Pure.
 
 import type { Span } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
@@ -16,11 +15,10 @@ export interface ExistingMoney {
   readonly zone: string;
   /** Quotas by the name of their owner. */
   readonly quotas: ReadonlyMap<string, Quota>;
-  /** Absent below the feature level of budgets. */
-  readonly budgetOf: ((name: string) => BudgetStanding | undefined) | undefined;
+  readonly budgetOf: (name: string) => BudgetStanding | undefined;
 }
 
-export interface MoneyPlan extends Pick<UnitStep, "budget" | "quota"> {
+export interface MoneyPlan extends Pick<UnitStep, "budget"> {
   /** The listed balance if the account has just that here, what the account has here, and what the import adds. */
   readonly already: number;
   readonly before: number;
@@ -32,7 +30,6 @@ export interface MoneyPlan extends Pick<UnitStep, "budget" | "quota"> {
 export function planMoney(account: SharedAccount, name: string, existing: ExistingMoney): MoneyPlan {
   const { credit, limited, hasMoney } = account;
   const { span, zone, quotas, budgetOf } = existing;
-  if (!budgetOf) return planQuota(account, name, existing);
   const balance = budgetOf(name)?.balance;
   const capped = quotas.get(name)?.limits.amount;
   const kept = { already: 0, before: balance ?? capped ?? 0, added: 0 };
@@ -52,26 +49,3 @@ export function planMoney(account: SharedAccount, name: string, existing: Existi
 }
 
 const remarkOnDebt = (credit: number): Pick<MoneyPlan, "remark"> => (credit < 0 ? { remark: "debt" } : {});
-
-function planQuota(
-  { limited, credit }: SharedAccount,
-  name: string,
-  { kind, span = "year", zone, quotas }: ExistingMoney,
-): MoneyPlan {
-  const before = quotas.get(name);
-  const capped = before?.limits.amount;
-  const amount = Math.max(0, credit);
-  const kept = { already: 0, before: capped ?? 0, added: 0 };
-  if (!limited) return credit === 0 ? kept : { ...kept, remark: "no-limit" };
-  if (capped === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
-  if (capped !== undefined) return { ...kept, remark: "kept-budget" };
-  const after: Quota = {
-    owner: { kind, name },
-    limits: { ...before?.limits, amount },
-    span: before?.span ?? span,
-    zone,
-    now: true,
-    ...defined({ sheets: before?.sheets }),
-  };
-  return { ...kept, added: amount, quota: { after, ...defined({ before }) }, ...remarkOnDebt(credit) };
-}

@@ -105,7 +105,6 @@ export type AccountProblem =
   | "kept-budget"
   | "kept-quota"
   | "debt"
-  | "no-limit"
   | "not-now";
 
 export type AccountRemark = RefusedCell<AccountProblem>;

@@ -1,10 +1,7 @@
-// Turns what an operator says of a list's balances into the terms under which they are booked.
-import type { Accounting } from "#accounting.ts";
 import { type CreditOrigin, creditOrigins, defaultLastDay } from "#domain/money/credit-origin.ts";
 import type { Source } from "#domain/people/user-source.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, type Refusal } from "#domain/refusal.ts";
 import { type CreditTerms, chooseGiftTerms, type SiteTime } from "#features/credit/index.ts";
-import { creditOriginsFrom } from "#state/feature-levels.ts";
 
 export interface CreditChoice {
   /** Absent if the request does not say. The balances are then booked as corrections. */
@@ -26,38 +23,15 @@ export const isBookedPerList = ({
 }: CreditChoice & { readonly from: string }): boolean =>
   (name ?? again) !== undefined || (from === "list" && (creditAs === "taken" || creditAs === "offered"));
 
-export interface CreditChoiceDeps extends SiteTime {
-  readonly accounting: Pick<Accounting, "query">;
-}
-
-/**
- * Until every box knows the origins of credit, a balance is carried over as a correction, which is also own
- * money outside the takings. Payments are refused until then, because they could not be undone.
- */
 export function chooseCreditTerms(
-  deps: CreditChoiceDeps,
+  deps: SiteTime,
   { creditAs, creditUntil, name, again }: CreditChoice,
 ): CreditTerms | Refusal {
   if (name && (again || (creditAs !== "taken" && creditAs !== "offered")))
     return badInput("name", "list-name");
   if (creditAs === "offered") return chooseGiftTerms(deps, creditUntil);
   if (creditUntil !== undefined) return badInput("until", "only-offered");
-  if (creditAs === undefined) return {};
-  if (deps.accounting.query({ name: "level" }) >= creditOriginsFrom) return { origin: creditAs };
-  return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");
-}
-
-/**
- * Returns the choice to store with a synchronised list. A box that does not know the origins of credit could
- * not read those settings.
- */
-export function choiceToStore(
-  deps: CreditChoiceDeps,
-  creditAs: CreditOrigin | undefined,
-): { readonly creditAs?: CreditOrigin } | Refusal {
-  if (creditAs === undefined) return {};
-  if (deps.accounting.query({ name: "level" }) >= creditOriginsFrom) return { creditAs };
-  return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");
+  return creditAs === undefined ? {} : { origin: creditAs };
 }
 
 /** Returns the terms for the credit in a synchronised list. Offered credit is valid until the school year ends. */

@@ -2,11 +2,10 @@
 // what the list last said. Two imports at once want the same next number, so only one of them gets it.
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { bookCredit } from "#features/credit/index.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
-import { partialReversalsFrom } from "#state/feature-levels.ts";
 import type { BookedCredit, Booking, BookingTerms, CreditImportDeps } from "./booked-lists.ts";
 
 /** The ids of the bookings are `named.HASH.USER.N`. Capitals, accents and spacing do not count in a name. */
@@ -67,8 +66,6 @@ export async function bookDifference(
     const part = { before: taken, amount: money(Math.min(whole - taken, booked - amount)) };
     taken = Math.max(0, taken - whole);
     if (part.amount <= 0) continue;
-    if (!grant && accounting.query({ name: "level" }) < partialReversalsFrom)
-      return { booked, refusal: refuse("upgrade-under-way") };
     const common = { by, user, reason, id: `${series}${next++}` as CommandId };
     const refusal = await (grant
       ? accounting.execute({ name: "take-back-grant", ...common, ...grant, amount: part.amount })

@@ -108,7 +108,6 @@ export const imports = {
   "import.account.too-many": "Already in 50 activities: {what}.",
   "import.account.kept-budget": "“{what}” keeps the budget it has here.",
   "import.account.kept-quota": "“{what}” has a quota of money. Turn it into a budget under Money › Budgets.",
-  "import.account.no-limit": "“{what}” has no limit: its balance is not imported.",
   "import.account.debt": "“{what}” starts at 0: its debt is not imported.",
   "cli.option.accounts-period":
     "With --accounts: fill each budget up to its imported balance every such period",

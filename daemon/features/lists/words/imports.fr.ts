@@ -111,7 +111,6 @@ export const imports: Translation<typeof english> = {
   "import.account.too-many": "Déjà dans 50 activités : {what}.",
   "import.account.kept-budget": "« {what} » garde le budget qu'il a ici.",
   "import.account.kept-quota": "« {what} » a un quota en argent. Changez-le en budget sous Argent › Budgets.",
-  "import.account.no-limit": "« {what} » est sans limite : son solde n'est pas importé.",
   "import.account.debt": "« {what} » commence à 0 : sa dette n'est pas importée.",
   "cli.option.accounts-period":
     "Avec --accounts : ramener chaque budget à son solde importé à chaque période",

@@ -82,7 +82,7 @@ export class ChosenCertificate {
       const { box, clock, site } = this.#parts;
       const lastAt = (typeof ofSite === "object" ? ofSite : this.#current).chosenAt ?? 0;
       const choice = { ...built, owner: box, chosenAt: Math.max(clock.now(), lastAt + 1) };
-      if (site?.isOn) {
+      if (site) {
         const refusal = await this.#share(choice, asker);
         if (refusal?.refused !== "box-cut-off" && refusal?.refused !== "browser-needed") return refusal;
         this.#isApart = true;

@@ -21,7 +21,6 @@ export async function keepCertificate(
   certificates: Pick<Certificates, "exportExternal" | "importExternal">,
 ): Promise<void> {
   const { box, sharedSettings, secrets } = core;
-  if (!sharedSettings.isOn) return;
   const kept = sharedSettings.state.find(box, certificateSetting);
   const isHandedOver = kept?.isSealed === true && kept.via !== box;
   if (isHandedOver && certificates.exportExternal() === undefined) {
@@ -43,7 +42,6 @@ export const readKeptPins = (
 /** Learns what computers saw at the replaced box and at the others, and stores what they saw here. */
 export async function keepCupsPins(core: KeepingCore, computers: CupsComputers): Promise<void> {
   const { box, sharedSettings } = core;
-  if (!sharedSettings.isOn) return;
   const { state } = sharedSettings;
   // Boxes that outlasted each other's own certificates would never stop issuing new ones.
   computers.elsewhere = state.members

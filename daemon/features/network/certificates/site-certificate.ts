@@ -29,10 +29,6 @@ export class SiteCertificate {
     this.#core = core;
   }
 
-  get isOn(): boolean {
-    return this.#core.sharedSettings.isOn;
-  }
-
   get role(): SharingCore["role"] {
     return this.#core.role;
   }
@@ -45,7 +41,7 @@ export class SiteCertificate {
     const { sharedSettings, secrets } = this.#core;
     const { state } = sharedSettings;
     const found = state.find("site", siteCertificateSetting);
-    if (!this.isOn || (found?.revision ?? 0) === this.#replaced) return "unknown";
+    if ((found?.revision ?? 0) === this.#replaced) return "unknown";
     if (!found) return "none";
     if (this.#read?.revision === found.revision) return this.#read.choice;
     const text = secrets.decrypt((await sharedSettings.fetchEncrypted(found)) ?? "");

@@ -8,7 +8,6 @@ import type { User } from "#domain/people/user.ts";
 import { keepsPasswords } from "#domain/people/user-source.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { inTurns } from "#runtime/event-loop.ts";
-import { slipsFrom } from "#state/feature-levels.ts";
 import { type Language, say } from "#words/index.ts";
 import type { SkippedSlip, SlipOrder, SlipPreview } from "../routes/slips.ts";
 
@@ -37,7 +36,6 @@ export async function planSlips(
 ): Promise<SlipPlan | Refusal> {
   const { accounting, mailer, clock } = core;
   const byMail = order.by === "mail";
-  if (accounting.query({ name: "level" }) < slipsFrom) return refuse("upgrade-under-way");
   if (byMail && !mailer.isSetUp) return refuse("slip-needs-mail");
   const reset = new Set(order.reset.map(normalizeLogin));
   const fit = new Map<string, Recipient>();

@@ -22,7 +22,6 @@ import type { Mailer } from "#runtime/mail/outgoing-mail-queue.ts";
 import { lastAnswerMs } from "#runtime/mail/servers.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "#runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
-import { unconfirmedScanMailsFrom } from "#state/feature-levels.ts";
 import { type Language, say } from "#words/index.ts";
 import { deliveredScanName, describeCut } from "../incomplete-scans.ts";
 import type { Scan, ScanStore } from "../scan-store.ts";
@@ -312,12 +311,7 @@ export class ScanDeliveries {
     // A waiting scan is kept only in the scan store, and not in the mail queue as well.
     const failure = await mailer.sendUnstored(mail, { id, tries });
     if (!failure) return { name: to };
-    if (
-      failure.mayHaveArrived &&
-      tries > 0 &&
-      scan.unansweredMail === id &&
-      accounting.query({ name: "level" }) >= unconfirmedScanMailsFrom
-    )
+    if (failure.mayHaveArrived && tries > 0 && scan.unansweredMail === id)
       return { problem: "mail-unconfirmed", response: failure.told };
     if (failure.mayHaveArrived) await store.change(scan.id, { unansweredMail: id });
     return toScanFailure(scan, failure);

@@ -44,7 +44,7 @@ export const settingView = z
     source: z
       .enum(["default", "box", "file", "flag", "cluster"])
       .describe(
-        "Where the value comes from. `box` means that it was saved, at whichever box. `cluster` means that it must be changed on a voting box until the upgrade is complete.",
+        "Where the value comes from. `box` means that it was saved, at whichever box. `cluster` is no longer used.",
       ),
     where: z
       .string()

@@ -7,7 +7,6 @@ import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
-import { passkeysFrom } from "#state/feature-levels.ts";
 import type {
   Assertion,
   Attestation,
@@ -63,7 +62,6 @@ export function listPasskeys(
 export function beginAdding(context: SignInContext, call: SignedIn): CreationOptions | Refusal {
   const ceremony = findCeremony(context, "add", call);
   if (isRefusal(ceremony)) return ceremony;
-  if (context.accounting.query({ name: "level" }) < passkeysFrom) return refuse("upgrade-under-way");
   if (context.cutOff.since() !== undefined) return refuse("box-cut-off");
   const passkeys = passkeysOf(context, call.me);
   if (passkeys.length >= maxPasskeysPerUser) return refuse("too-many-passkeys");

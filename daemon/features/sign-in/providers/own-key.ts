@@ -8,7 +8,6 @@ import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { type Clock, dateOf } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import { federationsFrom } from "#state/feature-levels.ts";
 
 interface KeyParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -29,11 +28,10 @@ const validityMs = 20 * 365 * dayMs;
 /** The key that is being made for each set of secrets, so that many requests at once cost one key. */
 const pendingKeys = new WeakMap<KeyParts["secrets"], Promise<SamlKey>>();
 
-/** Makes the key if there is none. Does nothing while some boxes of the cluster could not use it. */
+/** Makes the key if there is none. */
 export async function ensureSamlKey(parts: KeyParts, by: Actor): Promise<Refusal | undefined> {
   const { accounting, secrets } = parts;
-  if (accounting.query({ name: "saml-key" }) || accounting.query({ name: "level" }) < federationsFrom)
-    return undefined;
+  if (accounting.query({ name: "saml-key" })) return undefined;
   const pending = pendingKeys.get(secrets) ?? makeSamlKey(parts);
   pendingKeys.set(secrets, pending);
   const stored = await accounting.execute({ name: "set-saml-key", by, key: await pending });

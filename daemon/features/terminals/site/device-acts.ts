@@ -102,7 +102,6 @@ export async function actOnDevice<Name extends ActName>(
   if (isRefusal(other)) return other;
   const { deviceBoxes, scope } = context;
   if (!deviceBoxes) return refuse("cluster-none");
-  if (!context.sharedSettings.isOn) return refuse("upgrade-under-way");
   const body = {
     act,
     call: { params, query, by, language, body: "body" in call ? call.body : undefined },

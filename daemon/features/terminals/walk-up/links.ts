@@ -34,14 +34,14 @@ export const createCopierTicket = (
   terminal: TerminalName,
 ): string => sign(core, "copier ticket", [terminal, periodOf(core), core.box]);
 
-/** Returns the terminal and the box that showed a ticket, unless that was too long ago. Older boxes name no box. */
+/** Returns the terminal and the box that showed a ticket, unless that was too long ago. */
 export function readCopierTicket(
   core: Signer & Pick<Core, "clock">,
   ticket: string,
-): { readonly terminal: TerminalName; readonly box: BoxId | undefined } | undefined {
+): { readonly terminal: TerminalName; readonly box: BoxId } | undefined {
   const [terminal, period, box] = readSigned(core, "copier ticket", ticket);
   return periodOf(core) - Number(period) <= 2
-    ? { terminal: terminal as TerminalName, box: box as BoxId | undefined }
+    ? { terminal: terminal as TerminalName, box: box as BoxId }
     : undefined;
 }
 

@@ -16,7 +16,7 @@ export interface EndingParts extends Pick<Core, "accounting" | "books" | "secret
   /** Resolves once the ledger has all that is booked. */
   readonly ledgerCaughtUp: () => Promise<void>;
   /** The origin of a link that shows a receipt, or that opens the copier. */
-  readonly origin: (link: "receipt" | "copier") => string;
+  readonly origin: () => string;
 }
 
 interface Leaver extends LeavingVisitor {
@@ -44,7 +44,7 @@ export async function settleVisit(parts: EndingParts, leaver: Leaver): Promise<V
   if (!(await paymentDevices.giveChange(terminal, user, due)).isWhole) return undefined;
   const rows = { user, changeFrom, count: await countRows(parts, user) };
   const receipt = buildVisitReceipt(parts, rows);
-  const link = `${parts.origin("receipt")}/guest?receipt#${createReceiptKey(parts, rows)}`;
+  const link = `${parts.origin()}/guest?receipt#${createReceiptKey(parts, rows)}`;
   const kept = findSpare();
   const credit = kept > 0 ? { kept } : {};
   if (!receipt) return credit;

@@ -187,7 +187,7 @@ export class WalkUpPoint implements WalkUpService {
       coins: takesMoney && isSlotFree ? this.coins : undefined,
       cards: (takesMoney && paymentDevices.takesCards(this.#name)) || undefined,
       phone: takesPhones()
-        ? `${origin("copier")}/guest?copy=${createCopierTicket(this.#parts, this.#name)}`
+        ? `${origin()}/guest?copy=${createCopierTicket(this.#parts, this.#name)}`
         : undefined,
     });
     return Object.keys(ways).length > 0 ? { ...tariff, ...ways } : undefined;

@@ -13,7 +13,6 @@ import { tillOf } from "#domain/money/till.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import { observerChangeFrom } from "#state/feature-levels.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
@@ -259,7 +258,7 @@ export class PaymentDevices {
     const till = accounting.query({ name: "till", till: tillOf(terminal) })?.till;
     if (till && (till.box !== box || !till.automatic)) return false;
     if (accounting.query({ name: "box", id: box })?.role !== "observer") return true;
-    return till !== undefined && accounting.query({ name: "level" }) >= observerChangeFrom;
+    return till !== undefined;
   }
 
   coinAcceptorAt(terminal: TerminalName): CashPoint | undefined {

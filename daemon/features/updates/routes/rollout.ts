@@ -8,7 +8,7 @@ const rolloutView = z
   .object({
     state: z
       .enum(["alone", "too-old", "none", "running", "stopped", "canceled", "done"])
-      .describe("`alone`: the box is in no cluster. `too-old`: some boxes must be updated by hand first."),
+      .describe("`alone`: the box is in no cluster. `too-old` is no longer used."),
     sentence: z.string(),
     release: release.exactOptional(),
     boxes: z

@@ -17,7 +17,7 @@ import { createShutdown } from "#runtime/shutdown.ts";
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 const key = "/q/job/j1";
 
-test("job titles are encrypted only once every box in the cluster can decrypt them", async (t) => {
+test("job titles are stored encrypted and read in clear, also those that were stored in clear", async (t) => {
   const data = mkdtempSync(join(tmpdir(), "quoin-open-titles-"));
   const shutdown = createShutdown({ clock: systemClock, log });
   t.after(async () => {
@@ -46,16 +46,8 @@ test("job titles are encrypted only once every box in the cluster can decrypt th
   }) as Decide;
   const propose = engine.start({ box: "box" as BoxId, decide, now: () => 0 });
   const act = () => propose({ name: "raise-level", by: { kind: "box", name: "box" } });
-  const level = (now: number) =>
-    engine.store?.commit({
-      compares: [],
-      writes: [{ key: "/q/meta", value: JSON.stringify({ level: now }) }],
-    });
 
-  await level(1);
-  await act();
-  assert.equal(stored.replica.get(key)?.value, '{"title":"Thesis x"}');
-  await level(2);
+  await stored.store?.commit({ compares: [], writes: [{ key, value: '{"title":"Thesis x"}' }] });
   await act();
   assert.match(stored.replica.get(key)?.value ?? "", /^\{"sealedTitle":"[\w-]+"\}$/);
   assert.equal(

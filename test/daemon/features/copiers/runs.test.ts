@@ -15,7 +15,6 @@ import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
 import { runPauseMs } from "#features/copiers/page-booking.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
-import { featureLevelOf } from "#state/feature-levels.ts";
 import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
 import type { Query } from "#state/queries.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -88,10 +87,7 @@ async function startSchool(credit: number, { panel, ...settings }: Partial<Copie
     const unlessDead = <T>(act: () => T | Promise<T>): Promise<T> =>
       isDead ? new Promise(() => undefined) : Promise.resolve(act());
     const { read, open } = machine.meter;
-    const query = (asked: Query<"level"> | Query<"copier-terms">) =>
-      asked.name === "level"
-        ? featureLevelOf(world.reader.get(keys.meta))
-        : computeCopierTerms(world.reader, asked);
+    const query = (asked: Query<"copier-terms">) => computeCopierTerms(world.reader, asked);
     const point = new CopierPoint({
       copier: panel ? { ...stored, panel } : stored,
       meter: {

@@ -5,7 +5,6 @@ import { schoolCalendar } from "#domain/calendar.ts";
 import { defaultLastDay } from "#domain/money/credit-origin.ts";
 import { isMoneyRow, movementOfRow } from "#domain/money/ledger.ts";
 import { dayMs, hourMs } from "#domain/time-units.ts";
-import { keys } from "#state/storage/keys.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { type ServedBox, signInBrowser, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
@@ -136,23 +135,4 @@ test("top-ups recorded by mistake as payments instead of free credit can be reve
   );
   assert.deepEqual(listMovements(it), Array(8).fill("top-up"));
   assert.deepEqual(await readCredit(it, "lina"), [0, 0]);
-});
-
-test("undoing a top-up records one balance correction instead of a reversal while the cluster has an older box", async () => {
-  await using it = await startTestApi();
-  const users = await addClass(it);
-  const { world } = it.box;
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  await ask(it.web, "POST /users/lina/top-ups", { amount: 20_000, reason: "Trip" }, "key-of-lina");
-  const undo = async (): Promise<number> =>
-    (await must(it.web, "POST /top-ups/reversals", { key: "key-of-lina", users, reason: "Undone" })).done
-      .length;
-  assert.deepEqual([await undo(), await undo()], [1, 1]);
-  assert.deepEqual(
-    [listMovements(it), await readCredit(it, "lina")],
-    [
-      ["top-up", "correction"],
-      [0, 0],
-    ],
-  );
 });

@@ -78,16 +78,6 @@ test("an old API key whose creator left before the upgrade keeps working, with a
   assert.deepEqual((await listKeyFindings(site.other)).toSorted(), ["key-ended", "key-orphaned"]);
 });
 
-test("an API key expires when its creator loses their role, even while the cluster has boxes on an older version", async () => {
-  await using site = await startWithTwoAdministrators();
-  const { world, deps } = site.it.box;
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  await site.makeKey(site.boss, "one", "read");
-  await must(site.other, "PATCH /users/boss", { roles: [] });
-  const [key] = deps.accounting.query({ name: "api-keys" });
-  assert.deepEqual([key?.endsAt, key?.makers], [world.now, undefined]);
-});
-
 test("a new API key does not inherit the pending request of a deleted key of the same name", async () => {
   await using site = await startWithTwoAdministrators();
   const key = await site.makeKey(site.boss, "shop", "money");

@@ -20,7 +20,6 @@ import {
 } from "#domain/ids.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
-import { keys } from "#state/storage/keys.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { JournalBuilder } from "#test/daemon/state/boxes/journal-builder.ts";
 import { printedEvidence } from "#test/daemon/state/school.ts";
@@ -138,17 +137,4 @@ test("a second print is booked once if the box reports it again", async (t) => {
     rows.map(({ kind }) => kind),
     ["job", "charge", "job"],
   );
-});
-
-test("until every box is upgraded, a second print has only its charge", async (t) => {
-  await using it = await startFurnishedApi();
-  const { job, number, journal, printed, refund } = await printCutOff(t, it);
-  const { world } = it.box;
-  await requestApi(it.socket, "DELETE", `/api/v1/jobs/${job}`);
-  const meta = world.records.get(keys.meta);
-  assert.ok(meta);
-  world.records.set(keys.meta, { ...meta, value: { ...(meta.value as object), level: 4 } });
-  journal.drain();
-  assert.partialDeepStrictEqual(world.rows.at(-1), { kind: "charge", job, standalone: true });
-  assert.equal((await refund(number)).givenBack, printed.charged);
 });

@@ -3,11 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, addMonths } from "#domain/calendar.ts";
 import { currencyUnit, money } from "#domain/money/money.ts";
-import { refuse } from "#domain/refusal.ts";
 import { sumAll } from "#domain/sum.ts";
 import type { Invoice, LeaseTerms } from "#features/leases/rules/lease.ts";
-import type { Meta } from "#state/storage/keys.ts";
-import { createSchool, operator } from "#test/daemon/state/school.ts";
 import { keepAccount, midnightOf, readingOn, terms } from "./lease-fixture.ts";
 
 const starts = "2025-01-01";
@@ -177,21 +174,6 @@ test("a credit note lowers the claim by what it gives back", () => {
     claims([bill(0, 3, 46), credit({ ...months(0, 3), refund: money(6 * currencyUnit) })]),
     {},
   );
-});
-
-test("what an older box would misread is refused until every box is upgraded", () => {
-  const world = createSchool(money(0));
-  world.records.set("/q/meta", {
-    value: { ...(world.get("/q/meta") as Meta), level: 3 },
-    revision: world.revision,
-  });
-  const head = { by: operator, device: "hall" };
-  world.must({ name: "set-lease", ...head, terms: { ...terms, pool: [], blackMinimum: 0 } });
-  world.must({ name: "set-lease-invoice", ...head, invoice: bill(0, 3, 40, { number: "F-1" }) });
-  const refused = refuse("upgrade-under-way");
-  assert.deepEqual(world.execute({ name: "set-lease", ...head, terms: { blackMinimum: 1 } }), refused);
-  for (const invoice of [bill(0, 3, 40, { number: "F-2" }), credit(bill(3, 6, 1)), bill(3, 6, -1)])
-    assert.deepEqual(world.execute({ name: "set-lease-invoice", ...head, invoice }), refused);
 });
 
 test("after missing invoices, the account's difference is the claim, and no other invoice is said to settle", () => {

@@ -1,14 +1,10 @@
 // Tests that the credit in a list is booked as what it is (taken, offered or carried over), and undone likewise.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { schoolCalendar } from "#domain/calendar.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { toWebhookEvent } from "#features/integrations/webhooks/events.ts";
-import { choiceToStore, chooseCreditTerms } from "#features/lists/credit/credit-choice.ts";
-import { systemClock } from "#runtime/clock.ts";
 import { type ServedBox, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
-import { answerQueries } from "#test/fakes/partial.ts";
 
 const list = "login;credit\nlina;12,50";
 
@@ -54,20 +50,6 @@ test("a user import accepts a negative balance if carried over from a previous s
     assert.equal((await ask(it.web, `POST /imports?${query}`, debts)).json.code, "bad-input");
   const carried = await must(it.web, "POST /imports?creditAs=carried-over", debts);
   assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
-});
-
-test("while the cluster has older boxes, a user import can carry balances over but refuses to record them as new payments", () => {
-  const deps = {
-    accounting: { query: answerQueries({ level: () => 2, calendar: () => schoolCalendar }) },
-    clock: systemClock,
-    zone: "UTC",
-  };
-  const refused = { refused: "upgrade-under-way" };
-  assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});
-  assert.partialDeepStrictEqual(chooseCreditTerms(deps, { creditAs: "offered" }), { origin: "offered" });
-  assert.partialDeepStrictEqual(chooseCreditTerms(deps, { creditAs: "taken" }), refused);
-  assert.deepEqual(choiceToStore(deps, "carried-over"), {});
-  assert.partialDeepStrictEqual(choiceToStore(deps, "offered"), refused);
 });
 
 test("a synced user list remembers whether its credit is paid or free when a later upload does not say", async () => {

@@ -14,7 +14,7 @@ const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];
 const annsAccount = { id: ann, login: "ann" };
 const by = { kind: "user", name: "ann" } as const;
 
-function setUp(outcome: object = { id: ann, cards: [] }, level = 5) {
+function setUp(outcome: object = { id: ann, cards: [] }) {
   const clock = new ManualClock();
   const proposed: unknown[] = [];
   const claims = new CardClaims(clock, { warn: () => undefined });
@@ -24,7 +24,7 @@ function setUp(outcome: object = { id: ann, cards: [] }, level = 5) {
   };
   const accounting = partial<Accounting>({
     execute: propose,
-    query: ({ name }: { name: string }) => (name === "level" ? level : []),
+    query: () => [],
   });
   const binding = new CardBinding({
     accounting,
@@ -49,17 +49,6 @@ test("a user who signs in right after tapping an unknown card gets it by showing
     { name: "add-card", by, user: ann, index: "1.C0FFEE", ends: "EE", replace: true },
   ]);
   assert.deepEqual(binding.question(hall, ann), []);
-});
-
-test("in a cluster with older boxes, the old card is removed by a command of its own", async () => {
-  const { binding, proposed } = setUp({ id: ann, cards: ["1.OLD", "1.C0FFEE"] }, 4);
-  binding.seen(hall, "C0FFEE");
-  binding.signedIn(hall, ann);
-  await binding.shownAgain(hall, annsAccount, "C0FFEE");
-  assert.deepEqual(proposed, [
-    { name: "add-card", by, user: ann, index: "1.C0FFEE", ends: "EE" },
-    { name: "remove-card", by, user: ann, index: "1.OLD" },
-  ]);
 });
 
 test("the offer to register an unknown card is not made at another terminal, a minute later, or after another user", () => {

@@ -270,15 +270,6 @@ test("an administrator of one site cannot issue printed initial passwords for an
   assert.equal(site.findAnn().slip, undefined);
 });
 
-test("printing initial passwords is refused with an explanation while the cluster has boxes too old for it", async () => {
-  await using site = await startSchool();
-  const { world } = site.it.box;
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  for (const request of ["POST /slips/preview", "POST /slips"])
-    assert.equal((await ask(site.boss, request, { logins: ["ann"] })).json.code, "upgrade-under-way");
-  assert.equal(site.findAnn().slip, undefined);
-});
-
 test("printed password handouts of same-named classmates are numbered and show a distinguishing detail", () => {
   const lea = { name: "Léa MARTIN", department: "6A", groups: ["pupils"] };
   const people = [

@@ -6,7 +6,6 @@ import { noSums } from "#domain/reports/report.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
 import { addReportMail } from "#features/reports/report-mail-setup.ts";
 import { sendDueReports, sendReportNow } from "#features/reports/report-mails.ts";
-import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
@@ -51,19 +50,6 @@ test("the monthly report is mailed once after the month ends, and department hea
   assert.equal(server.mails.length, 2);
   assert.match(first.text, /volume-par-departement-2026-11-01-2026-11-30\.csv/);
   assert.match(second.text, /volume-by-department-2026-11-01-2026-11-30\.csv/, "in the language of its mail");
-});
-
-test("the cost report can be mailed only once every box in the cluster supports it", () => {
-  const { world } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
-  const meta = world.get(keys.meta) as object;
-  const save = (report: ReportMail["report"], level: number) => {
-    world.apply(new Map([[keys.meta, { ...meta, level }]]));
-    const mail = { ...monthly, report, id: report, language: "fr", zone: "UTC" } as const;
-    return world.must({ name: "set-report-mail", by, mail }).report;
-  };
-  assert.throws(() => save("costs", 2), /upgrade-under-way/);
-  assert.equal(save("departments", 2), "departments");
-  assert.equal(save("costs", 3), "costs");
 });
 
 test("reports are not mailed to a department head's address set by a site administrator until a full administrator resaves it", async () => {

@@ -9,7 +9,6 @@ import { buildLogo } from "#features/settings/logo.ts";
 import { readPng } from "#printing/documents/convert/pictures/read-png.ts";
 import { encodePng } from "#printing/documents/inspect/pictures/png.ts";
 import { MailServers } from "#runtime/mail/servers.ts";
-import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { mailSettings, noTokens } from "#test/fakes/mail/mail-settings.ts";
@@ -52,14 +51,6 @@ test("the establishment's name and logo are public, and the logo can be kept, re
   for (const name of [" ", "x".repeat(81)]) assert.equal((await put({ name })).code, "bad-input");
   const { accounting, box } = it.box.deps;
   assert.equal(accounting.query({ name: "issuer", box, at: 0 }), "Lycée Curie");
-});
-
-test("setting the establishment's name is refused while the cluster has a box on an older version", async () => {
-  await using it = await startTestApi();
-  Object.assign(it.box.world.records.get(keys.meta)?.value ?? assert.fail(), { level: 2 });
-  const { json } = await requestApi(it.web, "PUT", path, { body: { name: "Lycée Ampère" } });
-  assert.equal(json.code, "upgrade-under-way");
-  assert.deepEqual((await requestApi(it.web, "GET", path)).json, { ...school, version: 0 });
 });
 
 test("a logo is scaled down to fit, and an invalid PNG is refused", async () => {

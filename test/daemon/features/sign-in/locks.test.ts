@@ -5,7 +5,6 @@ import { dirname } from "node:path";
 import { test } from "node:test";
 import { isRefusal } from "#domain/refusal.ts";
 import { createSignIn, type SignIn } from "#features/sign-in/credential-check.ts";
-import { keys } from "#state/storage/keys.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import {
   type ApiAnswer,
@@ -134,18 +133,4 @@ test("a common password is refused from its owner and from an administrator, and
   });
   assert.deepEqual([own.status, own.json.code, given.json.code], [400, "password-common", "password-common"]);
   assert.equal((await signIn(it, "ann", password)).status, 200);
-});
-
-test("while the cluster has older boxes, sign-in lockouts are stored in the old format, with only the failed attempts", async () => {
-  await using it = await startWithLimits();
-  const { world } = it.box;
-  await signInBrowser(it, "ann");
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  for (const login of ["ann", "nobody"]) await lockOut(it, login);
-  await it.signIn.byCard("DEAD", "hall");
-  const locks = [...world.records].filter(([key]) => key.startsWith("/q/lock/"));
-  assert.deepEqual(
-    locks.map(([, { value }]) => Object.keys(value as object)),
-    Array(4).fill(["tries"]),
-  );
 });

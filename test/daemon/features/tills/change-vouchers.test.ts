@@ -1,10 +1,12 @@
 // Tests vouchers at the cash desk: change is paid out once, and nothing that was sold or given becomes cash.
 import assert from "node:assert/strict";
+import { hash } from "node:crypto";
 import { test } from "node:test";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { listVat } from "#domain/money/vat.ts";
+import { createVoucherCode } from "#domain/money/voucher-code.ts";
 import { totalAmount } from "#domain/sum.ts";
-import { deriveLeftoverVoucherCode } from "#features/vouchers/index.ts";
+import { deriveLeftoverVoucherCode, voucherIndex } from "#features/vouchers/index.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
   cookieOf,
@@ -150,17 +152,20 @@ test("change that a visitor has already got back does not make change of a sold 
   assert.equal((await find(await leaveRest(await leaveRest(), codes[0]))).state, "prepaid");
 });
 
-test("change from before an upgrade keeps its letters, and is paid once every box can", async () => {
+test("change that an earlier release gave keeps its letters, and is paid out", async () => {
   await using desks = await startDesks();
   const { it, send, carl } = desks;
   const { world, deps } = it.box;
-  const meta = world.records.get(keys.meta)?.value as object;
-  world.apply(new Map([[keys.meta, { ...meta, level: 4 }]]));
-  const code = await desks.leaveRest();
+  const storedAs = (code: string): string => keys.voucher(voucherIndex(deps.secrets, code));
+  const digits = await desks.leaveRest();
   const [command = ""] = world.rows.at(-1)?.id.split(/\/\d+$/) ?? [];
-  assert.equal((await send(carl, "POST tills/north/vouchers", { code })).code, "upgrade-under-way");
-  world.apply(new Map([[keys.meta, meta]]));
-  assert.match(code, /[A-Z]/);
-  assert.equal(deriveLeftoverVoucherCode(deps, command), code.replaceAll("-", ""));
+  const code = createVoucherCode(hash("sha256", deps.secrets.mac(`voucher of ${command}`), "buffer"));
+  world.apply(
+    new Map([
+      [storedAs(code), world.get(storedAs(digits))],
+      [storedAs(digits), undefined],
+    ]),
+  );
+  assert.equal(deriveLeftoverVoucherCode(deps, command), code);
   assert.equal((await send(carl, "POST tills/north/vouchers", { code })).amount, 12_000);
 });

@@ -1,4 +1,5 @@
 // Boxes that take part in a rollout, in one process: real decisions and files, and no network.
+
 import type { KeyObject } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,13 +16,14 @@ import { openRollouts, type Rollouts } from "#features/updates/rollouts.ts";
 import { SharedFiles } from "#features/updates/shared-files.ts";
 import { openUpdates } from "#features/updates/updates.ts";
 import { checkOtherVoters, serveSteadiness, type UpdatePeers } from "#features/updates/voter-check.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { answerQuery } from "#state/queries.ts";
 import { keys } from "#state/storage/keys.ts";
 import { box as founder, World } from "#test/daemon/state/world.ts";
 import { FakeAppliance, firstRelease } from "#test/fakes/appliance.ts";
 import { partial } from "#test/fakes/partial.ts";
 
-interface BoxOptions extends Partial<Pick<BoxRecord, "role" | "level">> {
+interface BoxOptions extends Partial<Pick<BoxRecord, "role">> {
   readonly isPackage?: true;
   readonly architecture?: string;
   readonly trusts?: KeyObject;
@@ -49,14 +51,9 @@ export class RolloutSite {
     const site = new RolloutSite();
     site.world.must({ name: "init-box", by, box: founder, boxName: "", incarnation: "i", currency: "EUR" });
     site.world.records.delete(keys.box(founder));
-    site.setLevel(4);
     for (const [name, options] of Object.entries(boxes))
       await site.#add(name as BoxId, join(folder, name), options);
     return site;
-  }
-
-  setLevel(level: number): void {
-    this.world.apply(new Map([[keys.meta, { ...this.world.reader.get(keys.meta), level }]]));
   }
 
   at(name: string): RolloutBox {
@@ -94,7 +91,6 @@ export class RolloutSite {
     const context = partial<DiagnosisContext>({
       accounting: partial(accounting),
       rollouts,
-      config: partial({}),
       cluster: partial<DiagnosisContext["cluster"]>({ contact: () => partial({ cutOffSince: undefined }) }),
     });
     return [...checkRollout(context, "en")].map(({ level, code, subject, facts }) =>
@@ -103,9 +99,9 @@ export class RolloutSite {
   }
 
   async #add(box: BoxId, folder: string, options: BoxOptions): Promise<void> {
-    const { role = "voter", level = 4, architecture = "x64" } = options;
+    const { role = "voter", architecture = "x64" } = options;
     const { world } = this;
-    world.apply(new Map([[keys.box(box), { id: box, name: box, role, level }]]));
+    world.apply(new Map([[keys.box(box), { id: box, name: box, role, level: ownFeatureLevel }]]));
     const appliance = await FakeAppliance.create(folder, options.trusts);
     const peers = this.#connect(box);
     const updates = openUpdates({
@@ -115,7 +111,7 @@ export class RolloutSite {
       trialMinutes: () => 3,
       checkVoters: () => checkOtherVoters(peers, box, [...world.scan("/q/box/")]),
     });
-    if (level >= 4) serveSteadiness(peers, async () => !(await updates.isInstalling()));
+    serveSteadiness(peers, async () => !(await updates.isInstalling()));
     const parts: MemberParts = {
       box,
       version: firstRelease.version,

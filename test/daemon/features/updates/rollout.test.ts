@@ -149,7 +149,7 @@ test("boxes that cannot take the file are named, and a second file serves anothe
     b: { architecture: "arm64" },
     c: { trusts: generateKeyPairSync("ed25519").publicKey },
     d: observer,
-    e: { ...observer, level: 3 },
+    e: observer,
   });
   site.off.add("e");
   await site.upload("a", bundle);
@@ -158,7 +158,7 @@ test("boxes that cannot take the file are named, and a second file serves anothe
     "advice by-system a",
     "needs no-arm-file b",
     "needs unsigned c",
-    "needs too-old e",
+    "advice silent e",
   ]);
   await site.upload("a", createBundle({ ...release, architecture: "arm64" }));
   assert.deepEqual(await site.finish("d"), ["b"]);
@@ -199,13 +199,6 @@ test("a cut, unsigned, older or malformed file begins no rollout", async (t) => 
   assert.deepEqual(await site.upload("b", createBundle({ version: "9 <b>" })), refuseFile("no-bundle"));
   assert.deepEqual(await site.upload("b", Buffer.alloc(0)), refuseFile("no-bundle"));
   assert.equal(site.world.get(keys.rollout), undefined);
-});
-
-test("a half upgraded cluster names its old boxes, and still allows an install by hand", async (t) => {
-  const site = await RolloutSite.create(t, { ...voters, c: { level: 3 } });
-  site.setLevel(3);
-  assert.deepEqual(await site.upload("a", bundle), refuse("update-old-boxes", { names: "c" }));
-  assert.deepEqual(await installByHand(site, "a"), release);
 });
 
 test("an update from the server is installed only at night, and not offered again after it failed", async (t) => {

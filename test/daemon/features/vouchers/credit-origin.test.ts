@@ -4,11 +4,9 @@ import { test } from "node:test";
 import { firstDayOfNextSpan, schoolCalendar } from "#domain/calendar.ts";
 import { defaultLastDay } from "#domain/money/credit-origin.ts";
 import { isMoneyRow, movementOfRow } from "#domain/money/ledger.ts";
-import { hourMs } from "#domain/time-units.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
-import { signInBrowser, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
-import { ask, must, startWithTwoAdministrators } from "#test/daemon/http/safeguards-fixture.ts";
-import { beforeUpgrade } from "#test/daemon/state/limits/counted-jobs.ts";
+import { startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
+import { ask, must } from "#test/daemon/http/safeguards-fixture.ts";
 
 test("a redeemed voucher is recorded as a payment with VAT if sold, free credit if given, or a carried-over balance if imported", async () => {
   await using it = await startFurnishedApi();
@@ -41,27 +39,4 @@ test("a redeemed voucher is recorded as a payment with VAT if sold, free credit 
   assert.partialDeepStrictEqual(await must(it.socket, "GET /users/ann"), { own: 90_000, balance: 110_000 });
   assert.match((await run("list")).stdout, /Given/);
   assert.deepEqual(world.breaches(), []);
-
-  const batch = { id: "b", title: "Prize", credit: { origin: "offered", zone: "UTC" } } as const;
-  const command = { name: "add-vouchers", by: { kind: "operator", name: "cli" }, batch, cards: [] } as const;
-  assert.deepEqual(
-    beforeUpgrade(world, () => world.execute(command)),
-    { refused: "upgrade-under-way" },
-  );
-});
-
-test("redeeming a large free voucher needs neither re-authentication nor approval", async () => {
-  await using site = await startWithTwoAdministrators();
-  const { it } = site;
-  const ann = await signInBrowser(it, "ann");
-  const { codes } = await must(it.socket, "POST /vouchers", {
-    title: "Prize",
-    amount: 600_000,
-    count: 2,
-    creditAs: "offered",
-  });
-  await site.switchOnApprovals();
-  site.skip(hourMs / 4);
-  await must(ann, "POST /me/vouchers", { code: codes[0] });
-  assert.equal((await must(site.boss, "POST /users/ann/vouchers", { code: codes[1] })).balance, 1_250_000);
 });

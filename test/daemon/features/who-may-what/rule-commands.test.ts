@@ -1,7 +1,7 @@
-// Tests how `quoin rule add` reads conditions and actions, and the feature level that each of them needs.
+// Tests how `quoin rule add` reads conditions and actions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { levelOfRule, type Rule } from "#domain/limits/print-rule.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { startTestApi } from "#test/daemon/http/api-fixture.ts";
 
@@ -59,11 +59,4 @@ test("`quoin rule add` stores an action with its terms, and refuses one without 
     const { stdout, stderr } = await addRule(box.data, "pages>1", wrong);
     assert.match(stdout + stderr, /isn.t an action/, wrong);
   }
-});
-
-test("a rule needs the feature level of its newest condition or action", () => {
-  const levelOf = (when: Rule["when"], action: Rule["action"]) => levelOfRule({ id: "one", when, action });
-  assert.equal(levelOf({ pagesOver: 1, color: false }, { do: "black" }), 2);
-  assert.equal(levelOf({ pagesOver: 1, pagesLeftUnder: 5 }, { do: "black" }), 3);
-  assert.equal(levelOf({}, { do: "watermark" }), 3);
 });

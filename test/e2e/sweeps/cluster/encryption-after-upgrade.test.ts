@@ -11,12 +11,10 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { CertificateFiles } from "#features/network/index.ts";
 import { readOwnSettings } from "#settings/settings-file.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { type BoxProcess, newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
 import { addAdministrator } from "#test/e2e/support/browser/console.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
 import { restartBoxProcess } from "#test/e2e/support/hall.ts";
-import { createJumpingClock } from "#test/e2e/support/jumping-clock.ts";
 import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
@@ -58,17 +56,14 @@ async function assertHasSecrets({ client }: BoxProcess): Promise<void> {
     assert.equal(settings.find((each) => each.name === name)?.source, "box", name);
 }
 
-const fetchLevel = async ({ client }: BoxProcess) => (await client.call("GET /api/v1/cluster", {})).level;
-
-test("an upgraded box allows rollback for ten minutes, and then encrypts all stored passwords", {
-  skip: needs("faketime", "tar") || needsSecondRelease(),
+test("an upgraded box encrypts all passwords that the second release stored in plain text", {
+  skip: needs("tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {
   await using release = await checkOutSecondRelease();
-  const clock = await createJumpingClock(t);
   const data = await newDirectory();
   const backups = await newDirectory();
-  const current = { env: clock.env, args: ["--https", "127.0.0.1:0"] };
+  const current = { args: ["--https", "127.0.0.1:0"] };
   const former = { ...current, program: release.program };
   let box = await restartBoxProcess(t, data, former);
   t.after(() => Promise.all([data, backups].map(removeDirectory)));
@@ -90,25 +85,6 @@ test("an upgraded box allows rollback for ten minutes, and then encrypts all sto
   assert.deepEqual(listPlainFiles(data), plain);
 
   box = await restartBoxProcess(t, data, current);
-  await clock.forward(box, 5 * 60);
-  await box.client.call("PATCH /api/v1/settings", { body: { values: secrets } });
-  assert.equal(await fetchLevel(box), 2);
-  await box.stop();
-  assert.deepEqual(listPlainFiles(data), plain);
-  box = await restartBoxProcess(t, data, former);
-  await assertHasSecrets(box);
-  await box.stop();
-
-  box = await restartBoxProcess(t, data, current);
-  await untilEqual(
-    "the new features to begin",
-    async () => {
-      await clock.forward(box, 4 * 60);
-      return await fetchLevel(box);
-    },
-    ownFeatureLevel,
-  );
-  await clock.forward(box, 60);
   await untilEqual("the sealing", () => listPlainFiles(data).length, 0, 30_000).catch(() => undefined);
   await box.stop();
   assert.deepEqual(listPlainFiles(data), []);

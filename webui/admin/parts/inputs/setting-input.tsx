@@ -19,14 +19,12 @@ interface Props extends Bound<string> {
   readonly autoFocus?: boolean;
 }
 
-export const isFixedSetting = ({ source }: SettingView): boolean =>
-  source === "file" || source === "flag" || source === "cluster";
+export const isFixedSetting = ({ source }: SettingView): boolean => source === "file" || source === "flag";
 
 /** Says where a setting that the console cannot change is changed instead. Only "Advanced" names the file. */
 export function FixedNote({ setting: { name, source, where = "" } }: { readonly setting: SettingView }) {
   const { say } = useWords();
   const [path] = useLocation();
-  if (source === "cluster") return say("settings.fixed.cluster");
   if (path !== advancedUrl)
     return (
       <PageLink href={settingSearchUrl(name)} inherit underline="always">

@@ -30,7 +30,7 @@ export const usageRulesOf = (printer: PrinterView | undefined): UsageRules => ({
   >),
 });
 
-/** Returns only the restrictions that were changed, because an older box may refuse the others even if empty. */
+/** Returns only the restrictions that were changed. */
 export function findChangedUsageRules(
   printer: PrinterView | undefined,
   rules: UsageRules,

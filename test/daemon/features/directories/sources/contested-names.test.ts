@@ -6,8 +6,6 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { BoxId, SourceName, UserId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { withAliasesFor } from "#features/directories/sources/ldap-aliases.ts";
-import { directoryOptions, mappedAttributesOf } from "#features/directories/sources/ldap-settings.ts";
 import { checkPerson, type FoundPerson } from "#features/directories/sources/source-person.ts";
 import { syncPerson } from "#features/directories/sources/sync-writes.ts";
 import { systemClock } from "#runtime/clock.ts";
@@ -107,18 +105,6 @@ test("a directory sync reports an alias that is not a valid login", () => {
   const { person, problems } = checkPerson(buildPerson("nora", { aliases }));
   assert.deepEqual(person?.aliases, ["n@school.example"]);
   assert.deepEqual(problems, [{ row: "nora", why: "bad-alias", what: "nora k@school.example" }]);
-});
-
-test("login aliases are synced from a directory only once every box in the cluster can store them", () => {
-  const options = directoryOptions.parse({
-    address: "ldaps://dc1",
-    base: "dc=a",
-    preset: "active-directory",
-  });
-  assert.deepEqual(
-    [2, 3].map((level) => mappedAttributesOf(withAliasesFor(level, options), "aliases")),
-    [[], ["userPrincipalName", "proxyAddresses"]],
-  );
 });
 
 test("a SCIM token is revoked when its directory connection is changed to another type", async (t) => {

@@ -1,7 +1,6 @@
 // Tests that sources supply what Windows calls their people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkPerson, limitToLevel } from "#features/directories/sources/source-person.ts";
 import { createScimMapper } from "#features/scim/scim-mapping.ts";
 import { setUp } from "./clouds/cloud-fixture.ts";
 
@@ -30,13 +29,5 @@ test("SCIM gives a Windows name as userName or in an extension", () => {
   assert.deepEqual(
     users.map((user) => mapPushed("1", user, []).fields.windowsNames),
     ["SCHOOL\\pm", "LYCEE\\pm", undefined],
-  );
-});
-
-test("Windows names are synchronised only once every box can store them", () => {
-  const checked = checkPerson(mapPushed("1", { userName: "SCHOOL\\pm" }, []));
-  assert.deepEqual(
-    [3, 4].map((level) => limitToLevel(checked, level).person?.fields.windowsNames),
-    [undefined, "SCHOOL\\pm"],
   );
 });

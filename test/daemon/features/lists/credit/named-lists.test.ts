@@ -70,21 +70,6 @@ test("a payment that is taken back in parts returns all its VAT, at the rate of 
   assert.deepEqual([readVat(), await readBalances(it, ["lea"]), world.breaches()], [0, [0], []]);
 });
 
-test("beside older boxes a gift is taken back, and a payment stays", async (t) => {
-  await using it = await startTestApi();
-  const gifts = "creditAs=offered&name=Prizes";
-  await send(it, "lea;7");
-  await send(it, "paul;8", gifts);
-  const { accounting } = it.box.deps;
-  const answer = accounting.query.bind(accounting);
-  t.mock.method(accounting, "query", (query: Parameters<typeof answer>[0]) =>
-    query.name === "level" ? 4 : answer(query),
-  );
-  await must(it.web, `POST /imports?${march}`, withHeader("lea;5"));
-  await must(it.web, `POST /imports?${gifts}`, withHeader("paul;5"));
-  assert.deepEqual(await readBalances(it), [7, 5]);
-});
-
 test("two equal payments on different days are booked, and a row that stands twice is refused", async () => {
   await using it = await startTestApi();
   const { split, refused } = await send(it, "lea;2;2026-03-01\nlea;2;2026-03-08\nlea;2;2026-03-08");

@@ -99,8 +99,9 @@ test("a spare box with an older certificate keeps the computers of the box that 
 test("an upgrade changes no box's certificate, and later changes warn of computers that are not known", async () => {
   await using boxes = new SiteBoxes();
   boxes.names = [];
-  boxes.site.setLevel(3);
   const [short, print] = [await boxes.buy(90), setUpComputer()];
+  // An earlier release shared no certificate.
+  for (const name of ["a", "b"]) boxes.site.cutOff.add(name);
   await (await boxes.start("a")).upload(short, "");
   await print(await boxes.start("b"));
   for (const name of ["a", "b"]) {
@@ -108,7 +109,7 @@ test("an upgrade changes no box's certificate, and later changes warn of compute
     await rm(join(boxes.root, name, "cups-computers.json"));
   }
   await writeFile(join(boxes.root, "a/secrets/tls/chosen.json"), '{"source":"uploaded"}');
-  boxes.site.setLevel(4);
+  boxes.site.cutOff.clear();
   const [a, b] = [await boxes.start("a"), await boxes.start("b")];
   await boxes.settle();
   assert.deepEqual(await listWarned(a, toUpload(short)), [host]);
