@@ -160,7 +160,7 @@ export class Neighbours {
       // Compare the revisions now, since both boxes will have moved on a second later.
       const behind = Math.max(0, this.#parts.revision() - health.revision);
       const at = this.#parts.clock.now();
-      const status: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };
+      const status: NeighbourStatus = { health, behind, at, aheadMs: health.at - at, silent: false };
       if (isClockOff(status) && !isClockOff(this.#statuses.get(box) ?? {}))
         this.#parts.log.warn("the clocks of two boxes differ: one of them is wrong", {
           box,

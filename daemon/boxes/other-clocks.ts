@@ -21,7 +21,7 @@ export function followOtherClocks({ clustered, replica }: Engine, clock: Clock):
     const isRecent = (at = Number.NEGATIVE_INFINITY): boolean => now - at < rememberMs;
     const all = [...neighbours.entries()];
     const told = all.flatMap(([, { health, silent, heardAt = 0 }]) =>
-      health?.at !== undefined && (!silent || isRecent(heardAt)) ? health.at + now - heardAt : [],
+      health && (!silent || isRecent(heardAt)) ? health.at + now - heardAt : [],
     );
     // A clock that is a year ahead takes all certificates for expired, and so hears nobody.
     const hasExpired = all.some(

@@ -14,7 +14,7 @@ const box = (id: string, role: BoxRole, more: Partial<BoxRecord> = {}): BoxRecor
   ...more,
 });
 const neighbourStatus = (revision: number, behind = 0, undrained = 0): NeighbourStatus => ({
-  health: { revision, version: "1.0.0", undrained, executor: false },
+  health: { revision, version: "1.0.0", undrained, at: 1_000, executor: false },
   behind,
   at: 1_000,
   silent: false,
@@ -74,7 +74,7 @@ test("the cluster status shows each voting box's database size against its limit
   ];
   const reportedWith = {
     ...neighbourStatus(100),
-    health: { revision: 100, version: "1.0.0", undrained: 0, executor: false, store: hall },
+    health: { revision: 100, version: "1.0.0", undrained: 0, at: 1_000, executor: false, store: hall },
   };
   const views = buildView(
     boxes,

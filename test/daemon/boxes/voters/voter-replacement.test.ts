@@ -27,7 +27,7 @@ const neighbourStatus = (
   health: Partial<Health> = {},
   more: Partial<NeighbourStatus> = {},
 ): NeighbourStatus => ({
-  health: { revision: 100, version: "1", undrained: 0, executor: false, mayStandIn: true, ...health },
+  health: { revision: 100, version: "1", undrained: 0, at: 1, executor: false, mayStandIn: true, ...health },
   behind,
   at: 1,
   aheadMs: 0,

@@ -16,7 +16,6 @@ const nobody = { byLogin: () => undefined, byCard: () => undefined, byCode: () =
 const deps = {
   accounting: {
     query: answerQueries({
-      level: () => 3,
       "users-after": () => [],
       "user-by-email": () => undefined,
       "user-by-login": () => undefined,

@@ -90,7 +90,7 @@ function startTerminal({ it, clock, copiers }: Awaited<ReturnType<typeof startCo
     walkUpVisits,
     paymentDevices,
     takesPhones: () => true,
-    origin: (link) => `https://${link}.example`,
+    origin: () => "https://box.example",
     ledgerCaughtUp: async () => undefined,
   });
   const devices: Partial<TerminalService> = {

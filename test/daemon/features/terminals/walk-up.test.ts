@@ -36,7 +36,7 @@ test("2.00 in and six copies at 0.15 give 1.10 back and a receipt, in two touche
   const screen = running().terminal.screen();
   const link = (screen.state === "receipt" && screen.ending?.receipt?.link) || "";
   const [page, key = ""] = link.split("#");
-  assert.equal(page, "https://receipt.example/guest?receipt");
+  assert.equal(page, "https://box.example/guest?receipt");
   const { json } = await call("POST", "visits/receipt", { key });
   assert.deepEqual([json.pages, json.total, json.returned], [6, 9_000, 11_000]);
   assert.equal((await call("POST", "visits/receipt", { key: key.replace("~0~", "~1~") })).status, 404);
@@ -155,7 +155,7 @@ test("a phone opens the copier once it has paid and the terminal is free, and ke
   assert.equal(machine.given * 5, 10);
 
   const [page, ticket = ""] = point.offer?.phone?.split("=") ?? [];
-  assert.equal(page, "https://copier.example/guest?copy");
+  assert.equal(page, "https://box.example/guest?copy");
   assert.equal(readCopierTicket(core, ticket)?.terminal, "hall");
   assert.equal(readCopierTicket(core, ticket.replace("hall", "cdi")), undefined);
   clock.advance(30 * 60_000);

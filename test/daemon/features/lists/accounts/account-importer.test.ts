@@ -11,7 +11,6 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { AccountImporter } from "#features/lists/accounts/account-importer.ts";
-import { planMoney } from "#features/lists/accounts/account-money.ts";
 import { parseAccountList } from "#features/lists/accounts/shared-accounts.ts";
 import { PeopleImporter } from "#features/lists/importer.ts";
 import { ImportRecords } from "#features/lists/undo-records.ts";
@@ -254,23 +253,6 @@ test("importing accounts twice funds each budget once, and undo keeps a budget c
   assert.deepEqual(again.refused, [{ row: 2, why: "kept-budget", what: "Chess" }]);
   await people.undo(first.id, by);
   assert.deepEqual(budgets(), [["Chess", 99_000, true, undefined]]);
-});
-
-test("a shared account's balance is imported as a quota while a box is too old to support budgets", () => {
-  const [account] = finishAtOnce(
-    parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"),
-  ).accounts;
-  assert.ok(account);
-  const plan = planMoney(account, "Chess", {
-    kind: "activity",
-    zone: "UTC",
-    quotas: new Map(),
-    budgetOf: undefined,
-  });
-  assert.deepEqual(
-    [plan.budget, plan.quota?.after.limits, plan.quota?.after.span],
-    [undefined, { amount: 125_000 }, "year"],
-  );
 });
 
 test("the import of shared accounts strips control characters from names, and refuses rows with overlong names", async () => {
