@@ -95,7 +95,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
     },
     trial: async (request: { readonly notified?: string } = { notified: origin }) => {
       const trial = { tools, provider, account, payment: nextId(), currency: "EUR" };
-      const { known, notes = [] } = await testContract(trial, {
+      const { known, notes } = await testContract(trial, {
         contract: "cards" as ContractName,
         ...request,
       });
