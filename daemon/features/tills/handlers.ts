@@ -2,9 +2,9 @@
 
 import { defined } from "#domain/defined.ts";
 import { takeBackCommandId } from "#domain/ids.ts";
-import { smallestCoin, zero } from "#domain/money/money.ts";
+import { zero } from "#domain/money/money.ts";
 import { noAmounts } from "#domain/money/till.ts";
-import { badInput, isRefusal } from "#domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import { findVoucher } from "#features/vouchers/index.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
@@ -16,9 +16,6 @@ import { explainShortage } from "./shortages.ts";
 import { closeTill, saveTill } from "./till-changes.ts";
 import { listTillLines } from "./till-lines.ts";
 import { buildTillView, findTillView, tillTitleOf, toTillResponse } from "./views.ts";
-
-const refuseIfUnpayable = ({ currency }: TillsContext, amount: number) =>
-  amount % smallestCoin(currency) === 0 ? undefined : badInput("amount", "whole-coins");
 
 export const handlers: Handlers<typeof routes, TillsContext> = {
   "GET /api/v1/tills": (core) => ({
@@ -50,7 +47,6 @@ export const handlers: Handlers<typeof routes, TillsContext> = {
     core,
     { params: { till: name }, body: { login, amount, form }, by, id },
   ) =>
-    refuseIfUnpayable(core, amount) ??
     withActiveOrClosedUser(core, login, async (user) => {
       const reason = tillTitleOf(core, name);
       const till = { name, form };
@@ -83,7 +79,6 @@ export const handlers: Handlers<typeof routes, TillsContext> = {
   "POST /api/v1/tills/{till}/payouts": {
     amount: (_, { body }) => body.amount,
     handle: (core, { params, body, by, id }) =>
-      refuseIfUnpayable(core, body.amount) ??
       withActiveOrClosedUser(core, body.login, ({ id: user }) => {
         const { amount, reason } = body;
         return core.accounting.execute({

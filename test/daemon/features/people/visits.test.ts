@@ -333,9 +333,7 @@ test("a visitor is asked and charged whole coins, and a till moves nothing else"
   const { id, login } = userOf(it, (await must(phone, "GET /me/visit")).code);
   const job = it.box.hold("Essay", id).id;
   assert.equal((await must(phone, "GET /me/visit")).bill.due, 2_300);
-  assert.equal((await post("payments", { login, amount: 2_250, form: "cash" })).code, "bad-input");
   assert.equal((await post("payments", { login, amount: 2_300 })).balance, 2_300);
-  assert.equal((await post("payouts", { login, amount: 50, reason: "Rest" })).code, "bad-input");
   await must(it.socket, "PUT /prices/default", { groups: { visitor: 500 } });
   assert.equal((await must(phone, "GET /me/visit")).bill.total, 1_200);
   const settler = it.box.deps.box;
