@@ -35,16 +35,12 @@ export const backupCommands = [
         passphrase: passphrase ? await promptLine(context, context.say("cli.passphrase-ask")) : undefined,
       };
     },
-    // The Debian package's service has a /tmp of its own, which is deleted when it stops.
-    failed: ({ file }) => !existsSync(file),
-    show({ say, language }, { bytes, key, authority }, { file }) {
-      if (!existsSync(file)) return say("cli.backed-up.unseen", { file });
-      return [
-        say("cli.backed-up", { file, size: formatBytes(language, bytes) }),
-        key !== undefined && say("cli.backed-up.key", { key }),
-        say("cli.backed-up.authority", { authority }),
-      ];
-    },
+    show: ({ say, language }, { bytes, key, authority }, { file }) => [
+      say("cli.backed-up", { file, size: formatBytes(language, bytes) }),
+      !existsSync(file) && say("cli.backed-up.unseen"),
+      key !== undefined && say("cli.backed-up.key", { key }),
+      say("cli.backed-up.authority", { authority }),
+    ],
   }),
   command("restore <file>", {
     options: { authority: text("cli.option.authority") },

@@ -1,9 +1,10 @@
 // The API handlers of the backup feature.
 import { defined } from "#domain/defined.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { badInput, isRefusal } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import { saveBackupPlan } from "./nightly-backup-setup.ts";
 import { buildNightlyBackupView } from "./nightly-backup-view.ts";
+import { findPrivateTmp, readMounts } from "./private-tmp.ts";
 import { confirmAdministrator, measureRestore } from "./restore-confirmation.ts";
 import type { routes } from "./routes.ts";
 import type { BackupContext } from "./service.ts";
@@ -19,6 +20,8 @@ export const handlers: Handlers<typeof routes, BackupContext> = {
   },
 
   "POST /api/v1/backups": async (context, { body }) => {
+    const directory = findPrivateTmp(body.file, await readMounts());
+    if (directory !== undefined) return badInput("file", "private-tmp", { directory });
     const written = await context.backup(body.file, body.passphrase);
     return isRefusal(written) ? written : { file: body.file, ...written };
   },

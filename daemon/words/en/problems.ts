@@ -346,7 +346,6 @@ export const problems = {
   "detail.too-many": "{n} at most",
   "detail.alone": "it can't be combined with {name}",
   "detail.positive": "more than 0",
-  "detail.whole-coins": "an amount that coins can pay",
   "detail.not-zero": "anything but 0",
   "detail.most-money": "{total} at most",
   "detail.new-price": "{name} is new: give a price in black (--mono) and one in colour (--color)",
@@ -395,6 +394,8 @@ export const problems = {
   "detail.other-network": "it is not in the network of the address",
   "detail.syntax": "write it like ipp://192.168.1.20/ipp/print",
   "detail.no-directory": "there is no folder {directory}",
+  "detail.private-tmp":
+    "the box's service has its own {directory}, which is deleted when it stops. Choose a folder below /mnt, /media or /srv",
   "detail.not-writable": "{directory} can't be written to ({code})",
   "detail.no-backup": "it isn't a box's backup",
   "detail.backup-newer": "a newer version of Quoin made it. Install that version first",

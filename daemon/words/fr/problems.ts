@@ -386,7 +386,6 @@ export const problems: Translation<typeof english> = {
   "detail.too-many": "{n} au plus",
   "detail.alone": "incompatible avec {name}",
   "detail.positive": "plus de 0",
-  "detail.whole-coins": "un montant payable en pièces",
   "detail.not-zero": "tout sauf 0",
   "detail.most-money": "{total} au plus",
   "detail.new-price": "{name} est nouveau : donnez un prix en noir (--mono) et un en couleur (--color)",
@@ -436,6 +435,8 @@ export const problems: Translation<typeof english> = {
   "detail.other-network": "elle n'est pas dans le réseau de l'adresse",
   "detail.syntax": "écrivez-la comme ipp://192.168.1.20/ipp/print",
   "detail.no-directory": "le dossier {directory} n'existe pas",
+  "detail.private-tmp":
+    "le service du boîtier a son propre {directory}, effacé à son arrêt. Choisissez un dossier sous /mnt, /media ou /srv",
   "detail.not-writable": "on ne peut pas écrire dans {directory} ({code})",
   "detail.no-backup": "ce n'est pas une sauvegarde de boîtier",
   "detail.backup-newer": "il vient d'une version plus récente de Quoin. Installez-la d'abord",

@@ -115,10 +115,10 @@ test("the CLI needs a valid token to manage a remote box, and its backup command
   assert.equal((await runQuoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
 });
 
-test("a backup fails if the box wrote it into a /tmp of its own, as under systemd", async () => {
+test("a backup by command succeeds where only the box sees the folder, as in a container", async () => {
   const ran = await runQuoinInProcess(["backup", join(it.data, "private.backup"), "--data", it.data]);
-  assert.equal(ran.code, 1);
-  assert.match(ran.stdout, /^No backup: /);
+  assert.equal(ran.code, 0);
+  assert.match(ran.stdout, /^Backup done: .*\nThis command can't see the file\./);
 });
 
 test("without a running box, a command says how to start one and exits with 3", async () => {
