@@ -151,7 +151,9 @@ async function parseAndRun(argv: readonly string[], io: Io, runner: Runner): Pro
     .scriptName("quoin")
     .locale(language)
     .usage(say(language, "cli.usage"));
-  return withParsing(declareSyntax(cli, { usage: "quoin", options: globalOptions, verbs }, runner))
+  const warn = (name: string): void =>
+    void io.stderr.write(`quoin: ${say(language, "cli.usage.repeated", { name })}\n`);
+  return withParsing(declareSyntax(cli, { usage: "quoin", options: globalOptions, verbs }, runner), warn)
     .strict()
     .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
     .version(io.version)

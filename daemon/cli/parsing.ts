@@ -5,7 +5,7 @@ import { fill, isKey, type Language } from "#words/index.ts";
 import { type Command, positionalsOf } from "./command.ts";
 import { type Context, type Globals, type Output, sayIn } from "./context.ts";
 import { type Help, type OptionTable, text } from "./options.ts";
-import { UsageError, usageError } from "./usage-error.ts";
+import { UsageError } from "./usage-error.ts";
 
 /** Keep values as text: card numbers and logins may have leading zeros, and a reason may contain a dot. */
 const parserSettings = {
@@ -20,14 +20,14 @@ interface OptionSource {
   getOptions(): { readonly array: readonly string[] };
 }
 
-/** Configures the parser. A repeated list option collects its values; any other must not have two. */
-export const withParsing = <T>(cli: Argv<T>): Argv<T> =>
+/** Configures the parser. A repeated list option collects its values; any other keeps its last. */
+export const withParsing = <T>(cli: Argv<T>, onOverridden: (name: string) => void): Argv<T> =>
   cli.parserConfiguration(parserSettings).middleware((args: Record<string, unknown>) => {
     const lists = ["_", "--", ...(cli as unknown as OptionSource).getOptions().array];
     for (const [name, value] of Object.entries(args)) {
       if (!Array.isArray(value) || lists.includes(name)) continue;
-      if (new Set(value).size > 1) throw usageError("cli.usage.repeated", { name });
-      args[name] = value[0];
+      if (new Set(value).size > 1) onOverridden(name);
+      args[name] = value.at(-1);
     }
   }, true);
 

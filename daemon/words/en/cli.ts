@@ -16,7 +16,8 @@ export const cli = {
   "cli.usage.percent": "“{text}” isn't a percentage from 0 to 100, like 20 or 5.5",
   "cli.usage.limited": "Choose --limited or --unlimited",
   "cli.usage.queue": "A queue needs either --printer (with --direct or --tracked) or --pull",
-  "cli.usage.repeated": "Give --{name} only once. If it takes several values, separate them with commas",
+  "cli.usage.repeated":
+    "Only the last --{name} counts. If it takes several values, separate them with commas",
   "cli.usage.input": "Standard input is empty",
   "cli.usage.no-terminal": "No terminal yet. Add one: quoin terminal add hall --printer hall",
   "cli.usage.which-terminal": "Which terminal? {names}",
@@ -198,7 +199,8 @@ export const cli = {
   "cli.help.job.refund": "Refund a job, once only",
   "cli.option.refund-amount": "Amount; default: all of it",
   "cli.job-approved": "Charge of job {number} confirmed.",
-  "cli.option.refund-color": "Colour pages among them",
+  "cli.option.refund-color":
+    "Colour pages among them. Without it, each page is refunded at the average price",
   "cli.job-refunded-pages": { one: "{n} page refunded.", other: "{n} pages refunded." },
   "cli.job-refunded": "{amount} refunded for job {number}.",
   "cli.job-assigned": "Job {number} now belongs to {login}.",
@@ -206,7 +208,7 @@ export const cli = {
   "cli.of": "{part} of {whole}",
   "cli.backed-up": "Backup done: {file} ({size}). Keep a copy away from this machine.",
   "cli.backed-up.unseen":
-    "No backup: the box can't reach {file}. Choose a folder below /mnt, /media or /srv.",
+    "This command can't see the file. Look for it where the box runs, such as in its container.",
   "cli.backed-up.key": "Its key is in {key}. Keep it elsewhere: the file can't be opened without it.",
   "cli.backed-up.authority": "Signed by {authority}. Write this down to recognise your backups.",
   "cli.passphrase-ask": "Passphrase for this backup (12 characters or more)",

@@ -19,7 +19,7 @@ export const cli: Translation<typeof english> = {
   "cli.usage.limited": "Choisissez --limited ou --unlimited",
   "cli.usage.queue": "Une file demande soit --printer (avec --direct ou --tracked), soit --pull",
   "cli.usage.repeated":
-    "Donnez --{name} une seule fois. Si l'option prend plusieurs valeurs, séparez-les par des virgules",
+    "Seul le dernier --{name} compte. S'il accepte plusieurs valeurs, séparez-les par des virgules",
   "cli.usage.input": "L'entrée standard est vide",
   "cli.usage.no-terminal": "Aucun terminal. Ajoutez-en un : quoin terminal add hall --printer hall",
   "cli.usage.which-terminal": "Quel terminal ? {names}",
@@ -204,7 +204,7 @@ export const cli: Translation<typeof english> = {
   "cli.help.job.refund": "Rembourser une impression, une seule fois",
   "cli.option.refund-amount": "Montant ; par défaut : tout",
   "cli.job-approved": "Débit de l'impression {number} confirmé.",
-  "cli.option.refund-color": "Dont pages en couleur",
+  "cli.option.refund-color": "Dont pages en couleur. Sans cela, chaque page est remboursée au prix moyen",
   "cli.job-refunded-pages": { one: "{n} page remboursée.", other: "{n} pages remboursées." },
   "cli.job-refunded": "{amount} remboursés pour l'impression {number}.",
   "cli.job-assigned": "L'impression {number} est maintenant à {login}.",
@@ -212,7 +212,7 @@ export const cli: Translation<typeof english> = {
   "cli.of": "{part} sur {whole}",
   "cli.backed-up": "Sauvegarde terminée : {file} ({size}). Gardez-en une copie hors de cette machine.",
   "cli.backed-up.unseen":
-    "Pas de sauvegarde : le boîtier n'atteint pas {file}. Choisissez un dossier sous /mnt, /media ou /srv.",
+    "Cette commande ne voit pas le fichier. Cherchez-le là où tourne le boîtier, par exemple dans son conteneur.",
   "cli.backed-up.key": "Sa clé est dans {key}. Gardez-la ailleurs : le fichier ne s'ouvre pas sans elle.",
   "cli.backed-up.authority": "Signée par {authority}. Notez-le pour reconnaître vos sauvegardes.",
   "cli.passphrase-ask": "Phrase secrète de cette sauvegarde (12 caractères au moins)",

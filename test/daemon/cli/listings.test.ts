@@ -252,25 +252,17 @@ test("one command adds several logins to a group, even with a repeated option", 
   assert.equal(it.box.deps.accounting.query({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
-test("a repeated CLI option that takes a list collects all values, and any other refuses two", async () => {
+test("a repeated CLI option that takes a list collects all values, and any other keeps the last and says so", async () => {
   await runCommand("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
   const papers = it.box.deps.accounting.query({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
     papers.map(({ name }) => name),
     ["Ivory", "Card", "Blue"],
   );
-  const twice = await runQuoinInProcess([
-    "queue",
-    "add",
-    "both",
-    "--pull",
-    "hall",
-    "--pull",
-    "lab",
-    "--data",
-    it.data,
-  ]);
-  assert.deepEqual([twice.code, /Give --pull only once/.test(twice.stderr)], [2, true]);
+  const names = ["--name", "Z", "--name", "Zed"];
+  const twice = await runQuoinInProcess(["user", "add", "zed", ...names, "--json", "--data", it.data]);
+  assert.deepEqual([twice.code, JSON.parse(twice.stdout).name], [0, "Zed"]);
+  assert.match(twice.stderr, /^quoin: Only the last --name counts\.[^\n]*\n$/);
 });
 
 test("CLI commands put an imported school class into a group, preview the change and ban colour for it", async () => {

@@ -120,12 +120,6 @@ test("a request for one page of a print in colour and black is refunded at that 
   const [asked] = (await box.client.call("GET /api/v1/refund-requests", {})).requests;
   const give = (...options: string[]) =>
     box.quoin("refund", "give", String(asked?.reservation), "--reason", "Vu", ...options);
-  await assert.rejects(give(), /--color/);
-  await assert.rejects(
-    box.quoin("job", "refund", String(job?.id), "--pages", "1", "--reason", "Vu"),
-    /--color/,
-  );
-  await assert.rejects(give("--pages", "2"), /--color/);
   await assert.rejects(give("--color", "2"), /colorPages/, "the box checks the number");
 
   const { page, picture } = await openConsole(t, box);

@@ -1,5 +1,5 @@
 // Command `refund`: lists and decides the refunds that users ask for.
-import { command, noun, reasonOption, text, usageError } from "#cli/declare.ts";
+import { command, noun, reasonOption, text } from "#cli/declare.ts";
 import { describeDecision } from "#words/money/refunds.ts";
 
 export const refundCommands = noun("refund", [
@@ -26,16 +26,6 @@ export const refundCommands = noun("refund", [
       color: text("cli.option.refund-color").parse(Number).as("colorPages"),
     },
     route: "PUT /api/v1/refund-requests/{reservation}",
-    input: async ({ reservation, reason, pages, colorPages }, { client }) => {
-      if (colorPages === undefined) {
-        const { requests } = await client.call("GET /api/v1/refund-requests", {});
-        const request = requests.find((each) => each.reservation === reservation);
-        // Without a count of colour pages, the box would refund the average price of a page.
-        if (request?.mixed && (pages ?? request.pages) < request.printed)
-          throw usageError("cli.usage.refund-color");
-      }
-      return { reason, pages, colorPages };
-    },
     show: ({ say, money }, { login, decision }) =>
       decision?.granted
         ? say("cli.job-refunded-pages", { n: decision.pages ?? 0 })

@@ -46,8 +46,6 @@ export const refundRequests = {
   "cli.help.refund.give": "Refund all or some pages",
   "cli.help.refund.refuse": "Refuse a request",
   "cli.option.refund-pages": "Number of pages to refund",
-  "cli.usage.refund-color":
-    "This job mixes colour and black. Give the number of colour pages to refund with --color.",
   "cli.no-refunds": "No refund request.",
   "cli.refund-decided": "{login}: {amount} refunded.",
   "cli.refund-refused": "{login}: no refund.",

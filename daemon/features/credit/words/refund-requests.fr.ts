@@ -52,8 +52,6 @@ export const refundRequests: Translation<typeof english> = {
   "cli.help.refund.give": "Rembourser toutes les pages ou quelques-unes",
   "cli.help.refund.refuse": "Refuser une demande",
   "cli.option.refund-pages": "Nombre de pages à rembourser",
-  "cli.usage.refund-color":
-    "Cette impression mêle couleur et noir. Indiquez avec --color le nombre de pages couleur à rembourser.",
   "cli.no-refunds": "Aucune demande de remboursement.",
   "cli.refund-decided": "{login} : {amount} remboursés.",
   "cli.refund-refused": "{login} : pas de remboursement.",
