@@ -28,7 +28,8 @@ export async function describeJob(
   printer?: PrinterName,
 ) {
   const job = findLiveJob(context, ref);
-  if (job) {
+  // A script that asks by number waits for the end of the print itself, whose view names its rest.
+  if (job && !("number" in ref && job.id !== resolveJobId(context, ref))) {
     const places =
       isHeld(job) && job.document?.facts
         ? printersForJob(context, job, language, context.printers.conditions())
@@ -49,7 +50,7 @@ export async function describeJob(
       ...buildJustEndedView(context, just, language),
       // The ledger keeps no title of a visitor's job, or of one that did not print.
       ...(ended || just.state === "canceled" ? { title: ended?.title ?? "" } : {}),
-      ...defined({ activity: ended?.activity, namedActivity: ended?.namedActivity }),
+      ...defined({ activity: ended?.activity, namedActivity: ended?.namedActivity, restJob: ended?.restJob }),
       ...(ended ? toReleaserField(context, ended, language) : {}),
       ...toWatermarkField(just.job.id, ended?.watermarked),
       ...money,

@@ -1,6 +1,6 @@
 // Finds a job from a reference to it: programs give the job's id, people give its number. Each box numbers
-// its own jobs, so a number refers to a job of this box unless another box is named. A number that can mean
-// several jobs finds none.
+// its own jobs, so a number refers to a job of this box unless another box is named. Of several jobs with one
+// number, it finds the only one that has not ended, or else none.
 
 import type { Core } from "#core.ts";
 import { type BoxRecord, shortenBoxId } from "#domain/boxes/box.ts";
@@ -94,11 +94,12 @@ function findJobsByNumber(core: Core, { number, box: label }: NumberRef): readon
 export function resolveJobId(core: Core, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
   if ("watermark" in ref) return core.books.jobByWatermark(ref.watermark)?.job ?? findLiveJob(core, ref)?.id;
-  const [id, another] = findJobsByNumber(core, ref);
+  const ids = findJobsByNumber(core, ref);
+  const [id, another] = ids.length > 1 ? ids.filter((each) => findLivePart(core.accounting, each)) : ids;
   return another ? undefined : id;
 }
 
-/** Finds a job that has not ended. */
+/** Finds a job that has not ended. A number also finds the rest of a stopped print, which lists show under it. */
 export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
   const { accounting } = core;
   if ("watermark" in ref) {
@@ -108,7 +109,7 @@ export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
       .find(({ id }) => id.startsWith(prefix) && watermarkNumberOf(id) === ref.watermark);
   }
   const id = resolveJobId(core, ref);
-  return id && accounting.query({ name: "job", id });
+  return id && ("number" in ref ? findLivePart(accounting, id) : accounting.query({ name: "job", id }));
 }
 
 /** Tells an operator why a reference gave no job: there is none, or there are several to choose from. */
@@ -139,8 +140,9 @@ export function resolveEndedJobId(
   ref: JobRef,
   isMeant = (part: JobRow): boolean => part.impressions > 0,
 ): JobId | Refusal {
-  const id = resolveJobId(core, ref);
-  if (id === undefined || !("number" in ref)) return id ?? refuseJobRef(core, ref);
+  if (!("number" in ref)) return resolveJobId(core, ref) ?? unknownJob(ref);
+  const [id, another] = findJobsByNumber(core, ref);
+  if (id === undefined || another) return refuseJobRef(core, ref);
   const parts = listEndedParts(core, id).flatMap((part) => (isMeant(part) ? [part.job] : []));
   return parts.length > 1 ? refuseSharedNumber(core, ref, parts) : (parts[0] ?? id);
 }
@@ -158,9 +160,6 @@ export function withJob<A>(core: Core, ref: JobRef, act: (job: Job) => A): A | R
   const job = findLiveJob(core, ref);
   if (job) return act(job);
   const id = resolveJobId(core, ref);
-  // Lists show a rest under the number of the job that stopped.
-  const rest = id && "number" in ref ? findLivePart(core.accounting, id) : undefined;
-  if (rest) return act(rest);
   return id && core.books.endedJob(id) ? refuse("job-not-found") : refuseJobRef(core, ref);
 }
 

@@ -14,7 +14,6 @@ import {
   onlyIfSet,
   reasonOption,
   text,
-  usageError,
 } from "#cli/declare.ts";
 import { printerAndDayOptions } from "#cli/filter-options.ts";
 import { flag } from "#cli/options.ts";
@@ -26,6 +25,7 @@ import type { JobView } from "../routes/jobs.ts";
 import { jobLabel } from "./labels.ts";
 import {
   describeReview,
+  findJobToRelease,
   formatJobNumber,
   release,
   releaseOptions,
@@ -70,8 +70,7 @@ export const jobCommands = noun("job", [
   command("release <id>", {
     options: { ...releaseOptions, resize: flag("cli.option.resize").default(false) },
     async run(context, { id, resize, ...order }) {
-      const request = { params: { job: id }, query: { printer: order.printer } };
-      const job = await context.client.call("GET /api/v1/jobs/{job}", request);
+      const job = await findJobToRelease(context, id, order.printer);
       const { otherwise = [], asksSize } = job.places?.find(({ printer }) => printer === order.printer) ?? {};
       // A script has nobody to ask, so it only gets the information.
       if (asksSize && !resize && context.io.stdin.isTTY)
@@ -104,15 +103,6 @@ export const jobCommands = noun("job", [
       reason: reasonOption.required(),
     },
     route: "PUT /api/v1/jobs/{job}/refund",
-    async input({ id, ...refund }, { client }) {
-      const { amount, pages, colorPages } = refund;
-      if (pages === undefined || (amount ?? colorPages) !== undefined) return refund;
-      const whole = (await findJob(client, id))?.refundablePages;
-      // Without --color, the box would refund the average of the colour and black prices.
-      if (whole && pages < whole.pages && whole.colorPages > 0 && whole.colorPages < whole.pages)
-        throw usageError("cli.usage.refund-color");
-      return refund;
-    },
     show: async ({ say, money, client }, { givenBack, pages: n }, { id, pages, colorPages }) => [
       givenBack > 0 && say("cli.job-refunded", { number: id, amount: money(givenBack) }),
       (givenBack === 0 || (pages ?? colorPages) !== undefined) && say("cli.job-refunded-pages", { n }),
@@ -160,13 +150,9 @@ async function readLiveJobs({ client }: Context, query: object): Promise<{ jobs:
   return { jobs, total: jobs.length };
 }
 
-/** Returns undefined if the job cannot be read: a caller may refund without the right to read jobs. */
-const findJob = (client: Context["client"], job: string) =>
-  client.call("GET /api/v1/jobs/{job}", { params: { job } }).catch(() => undefined);
-
-/** A job's parts share its number, but each has its own charge. */
+/** A job's parts share its number, but each has its own charge. The caller may lack the right to read jobs. */
 async function mentionRest({ say, client }: Pick<Context, "say" | "client">, job: string): Promise<Lines> {
-  const found = await findJob(client, job);
+  const found = await client.call("GET /api/v1/jobs/{job}", { params: { job } }).catch(() => undefined);
   // If the first part printed nothing, a number has meant the later part that did.
   return (
     found?.restJob !== undefined &&

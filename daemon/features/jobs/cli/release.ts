@@ -1,7 +1,7 @@
 // Releases a job from the command line, and waits for its end.
 
 import { BoxUnreachable, ProblemAnswer } from "#cli/client.ts";
-import { type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
+import { type Answer, type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
 import { parsePurse } from "#cli/purses.ts";
 import type { Language } from "#words/index.ts";
 import { purseLabel } from "#words/money/purses.ts";
@@ -24,6 +24,19 @@ export const releaseOptions = {
   wait: flag("cli.option.wait").default(true),
 };
 type ReleaseOrder = Arguments<typeof releaseOptions>;
+
+/** Lists show the rest of a stopped print under that print's number, so a number leads on to the rest. */
+export async function findJobToRelease(
+  { client }: Context,
+  typed: string,
+  printer: string,
+): Promise<Answer<"GET /api/v1/jobs/{job}">> {
+  const find = (job: string) => client.call("GET /api/v1/jobs/{job}", { params: { job }, query: { printer } });
+  const isNumber = /^\d+(@|$)/.test(typed);
+  let job = await find(typed);
+  while (isNumber && job.restJob !== undefined) job = await find(job.restJob);
+  return job;
+}
 
 /**
  * Releases a job at the price that it has now. A price that a cut has raised is accepted only with `pay`. Offered

@@ -258,6 +258,9 @@ test("jobs with the same number on boxes with the same name each get a distinct 
   }
   const only = it.box.hold("Essay", id, { number: 8, spoolBox: boxes[5] as BoxId }).id;
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs/8@quoin-de37")).json.id, only);
+  await requestApi(it.socket, "DELETE", `/api/v1/jobs/${jobs[4]}`);
+  const waiting = await requestApi(it.socket, "GET", "/api/v1/jobs/7@quoin-de37");
+  assert.equal(waiting.json.id, jobs[5], "a number means the only one of its jobs that has not ended");
 });
 
 test("a doubtful charge leaves the list of charges to review once an operator confirms it", async () => {
