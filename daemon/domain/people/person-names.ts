@@ -53,3 +53,9 @@ export const listNameWords = (name: string): string[] =>
 
 /** Returns a text that is the same for all spellings of a name, whichever of its words comes first. */
 export const toComparableName = (name: string): string => listNameWords(name).sort().join(" ");
+
+/** Whether `name` is another name than the account's. Capitals and accents do not count, nor does a first naming. */
+export const isRenaming = (
+  account: { readonly login: string; readonly name: string },
+  name: string,
+): boolean => account.name !== account.login && toComparableName(account.name) !== toComparableName(name);

@@ -1,4 +1,5 @@
 // Commands `sources`: the directories and list files from which users are synchronised.
+
 import {
   type Context,
   choice,
@@ -9,6 +10,7 @@ import {
   text,
   upload,
 } from "#cli/declare.ts";
+import { warnOfSkippedRows } from "#cli/list-files.ts";
 import { creditOrigins } from "#domain/money/credit-origin.ts";
 import { readingOptions } from "#features/lists/cli.ts";
 import { mentionUnaskedActivities } from "#features/people/cli.ts";
@@ -69,12 +71,13 @@ export const sourceCommands = noun({ name: "sources", alias: "directory", help: 
 
 async function preview({ client, say }: Context, name: string): Promise<Output> {
   const value = await client.call("POST /api/v1/sources/{source}/preview", { params: { source: name } });
-  const { problem, added, changed, left, refused } = value;
+  const { problem, added, changed, renamed, left, refused } = value;
   if (problem) return { value, lines: problem.sentence, code: 1 };
   const lines = [
     say("cli.source.would", { added: added.n, changed: changed.n, left: left.n }),
     value.unused,
     ...added.names.map((each) => `+ ${each}`),
+    renamed?.names.map((each) => `~ ${each}`),
     ...left.names.map((each) => `- ${each}`),
     ...refused.map(({ row, why }) => `${row} · ${why}`),
   ];
@@ -99,6 +102,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     if (problem)
       return { value, lines: [problem.sentence, ...(problem.code === "nobody-found" ? rows : [])], code: 1 };
     const { read, added, changed, left } = counts;
+    warnOfSkippedRows(context, run.counts?.refused ?? 0);
     const lines = [
       say("cli.source.done", { read, added, changed, left }),
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),

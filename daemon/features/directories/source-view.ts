@@ -159,6 +159,7 @@ export function runPreviewView(
     read: read.read,
     added: some(read.added),
     changed: some(read.changed),
+    ...(read.renamed.length > 0 ? { renamed: some(read.renamed) } : {}),
     left: some(read.left),
     asks: read.asks,
     refused: describeProblems(language, read.problems),

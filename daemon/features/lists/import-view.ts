@@ -113,6 +113,7 @@ function describeReading(
     loginsFrom,
     toCheck,
     keptEnds = [],
+    renamed = [],
   }: ListReading,
   newcomers: readonly PersonRow[],
 ): ReadingView {
@@ -138,6 +139,7 @@ function describeReading(
     ...(sheets.length > 1 ? { sheets: [...sheets], sheet } : {}),
     ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
     ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
+    ...(renamed.length > 0 ? { renamed: renamed.slice(0, maxShownRows) } : {}),
     ...(shown.length > 0 ? { toCheck: shown } : {}),
     ...(needsColumns ? { needsColumns } : loginsFrom ? { loginsFrom, made, toCheck: shown } : {}),
   };

@@ -3,6 +3,7 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { defaultPlaceOf, isWithinReach } from "#domain/access/role-permissions.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
+import { isRenaming } from "#domain/people/person-names.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { flatMapInTurns } from "#runtime/event-loop.ts";
@@ -45,6 +46,8 @@ export interface ListReading
    * The logins of listed people who keep their end date: a past one or, at a new school year, a future one.
    */
   readonly keptEnds?: readonly string[];
+  /** The accounts that get another name. A newcomer who was given a leaver's login shows here. */
+  readonly renamed?: readonly { readonly login: string; readonly before: string; readonly after: string }[];
 }
 
 export interface ListPlan {
@@ -87,6 +90,11 @@ export async function planList(
     const end = people.byLogin(login)?.endsAt;
     return !isOff && endsAt === undefined && end !== undefined && end <= endsBy ? [login] : [];
   });
+  const renamed = await flatMapInTurns(plan.changed, ({ user: { login, name }, to }) =>
+    to.name !== undefined && isRenaming({ login, name }, to.name)
+      ? [{ login, before: name, after: to.name }]
+      : [],
+  );
   const { columns, layout, headerRow, unreadEnds } = whole;
   return {
     columns,
@@ -107,6 +115,7 @@ export async function planList(
       unreadEnds,
       needsColumns,
       keptEnds,
+      renamed,
     },
   };
 }

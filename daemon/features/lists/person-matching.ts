@@ -95,17 +95,9 @@ export const isProvenBy = (person: ListedPerson, user: User): boolean =>
 const hasBirthDateOf = ({ birthKeyAs }: ListedPerson, user: User): boolean =>
   birthKeyAs !== undefined && keyOf(user, "birth") === birthKeyAs(user.name);
 
-const isPartOf = (part: string, name: string): boolean =>
-  listNameWords(part).every((word) => listNameWords(name).includes(word));
-
-/** Schools give a leaver's login to a newcomer, so a login proves nothing against a number, a birth date or a name. */
-export function mayBeAnother(person: ListedPerson, user: User): boolean {
-  if (isProvenBy(person, user) || user.listKeys?.includes(person.keys.birth ?? "")) return false;
-  if (differsIn("national", person, user)) return true;
-  // The key of a birth date includes the name, so it also differs for a name that has grown.
-  if (differsIn("birth", person, user) && !hasBirthDateOf(person, user)) return true;
-  return user.name !== user.login && !isPartOf(person.name, user.name) && !isPartOf(user.name, person.name);
-}
+/** Says whether a row's national number is not the account's. The same name and birth date outweigh a mistyped one. */
+export const hasOtherNumber = (person: ListedPerson, user: User): boolean =>
+  differsIn("national", person, user) && !user.listKeys?.includes(person.keys.birth ?? "");
 
 /** A mail address alone proves little: a sibling or a later pupil of the same name may inherit it. */
 const mayShareAddress = (person: ListedPerson, user: User): boolean =>

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
-import { toComparableName } from "#domain/people/person-names.ts";
+import { isRenaming, toComparableName } from "#domain/people/person-names.ts";
 import type { PersonSource, User } from "#domain/people/user.ts";
 import { inTurns, mapInTurns } from "#runtime/event-loop.ts";
 import { rowsInTurns } from "#runtime/sheets/rows-in-turns.ts";
@@ -22,11 +22,11 @@ import { FreeLogins, loadTransliteration, toAddressLogin, toNameLogin } from "./
 import {
   AccountIndex,
   addTo,
+  hasOtherNumber,
   isProvenBy,
   type Match,
   matchPeople,
   maxCandidates,
-  mayBeAnother,
 } from "./person-matching.ts";
 import { hasField, type ImportedList } from "./reading/columns.ts";
 import { isCloudLayout } from "./reading/export-layouts.ts";
@@ -105,10 +105,10 @@ export async function identifyRows(
 }
 
 /**
- * Compares the rows that have a login with the accounts, whose logins an earlier list may have made. A login whose
- * account may be another person's waits for an answer. A new login is added to the account that the person's number
- * or birth date proves, and is shown if an account that the list does not name has their name. `named` gets the login
- * of the account that was found or chosen.
+ * Compares the rows that have a login with the accounts. The login decides, unless its account has another national
+ * number, or the operator calls the row a new person and the name differs. A new login is added to the account that
+ * the person's number or birth date proves, and is shown if an account that the list does not name has their name.
+ * `named` gets the login of the account that was found or chosen.
  */
 async function checkLogins(
   deps: IdentityDeps,
@@ -148,7 +148,7 @@ async function checkLogins(
         );
         toCheck.push({ kind: "chosen", person, login: own.login, candidates });
       } else if (candidates.length > 0) toCheck.push({ kind: "namesake", person, login, candidates });
-    } else if (mayBeAnother(person, user)) {
+    } else if (hasOtherNumber(person, user) || (answer === "" && isRenaming(user, person.name))) {
       byRow.set(row, { row, why: "login-of-another", what: login });
       toCheck.push({ kind: "doubt", person, candidates: [user] });
     }

@@ -1,6 +1,8 @@
 // Plans a user import by sorting a list's rows into new users, changed users and unusable rows.
+
 import { defined } from "#domain/defined.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
 import {
   fieldsOfKind,
   mapFields,
@@ -313,6 +315,6 @@ export function isChange(user: User, to: PersonRow, people: KnownPeople): boolea
   return movesEnd || differs || groups || hasNewCardOrCode || changesAsksActivity || isFirstPin;
 }
 
-/** Like a directory, a list leaves the activities that were added by hand as optional ones. */
-export const withOptionalActivities = (row: PersonRow, { optionalActivities = [] }: User): PersonRow =>
-  row.activities ? { ...row, activities: [...new Set([...row.activities, ...optionalActivities])] } : row;
+/** Returns a row with the activities that the account will have once it is applied. */
+export const withOptionalActivities = (row: PersonRow, user: User): PersonRow =>
+  row.activities ? { ...row, activities: keepOptionalActivities(row.activities, user) } : row;

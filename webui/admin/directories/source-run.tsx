@@ -103,7 +103,7 @@ function PreviewSpinner() {
 /** Shows what a sync would change, without applying it. */
 function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
   const { say } = useWords();
-  const { problem, refused } = preview;
+  const { problem, renamed, refused } = preview;
   if (problem)
     return (
       <ErrorAlert>
@@ -121,6 +121,12 @@ function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
           <NameList {...preview[part]} />
         </div>
       ))}
+      {renamed && (
+        <div>
+          <Text fw={550}>{say("import.renamed", { n: renamed.n })}</Text>
+          <NameList {...renamed} />
+        </div>
+      )}
       <UnusedInput unused={preview.unused} />
       <RejectedUsers refused={refused} />
     </Stack>

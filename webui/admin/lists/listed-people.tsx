@@ -19,7 +19,7 @@ const describePerson = ({ name, department }: Pick<RowToCheck, "name" | "departm
 
 export function ListedPeople(props: ReadingProps) {
   const { say, count } = useWords();
-  const { toCheck = [], made = [], added, ending, endingInAll = 0, keptEnds } = props.preview;
+  const { toCheck = [], made = [], added, ending, endingInAll = 0, keptEnds, renamed } = props.preview;
   const ofKind = (...kinds: readonly RowToCheck["kind"][]): readonly RowToCheck[] =>
     toCheck.filter(({ kind }) => kinds.includes(kind)).toSorted((a, b) => a.row - b.row);
   const byName = ofKind("by-name");
@@ -57,6 +57,14 @@ export function ListedPeople(props: ReadingProps) {
             />
           </Stack>
         </details>
+      )}
+      {renamed && (
+        <Alert color="yellow" title={say("import.renamed", { n: renamed.length })}>
+          <Text size="sm" {...scrolling} tabIndex={0}>
+            {renamed.map(({ login, before, after }) => `${before} → ${after} (${login})`).join(", ")}.{" "}
+            {say("import.renamed.hint")}
+          </Text>
+        </Alert>
       )}
       {keptEnds && (
         <Alert color="yellow">

@@ -143,6 +143,7 @@ export const sourcePreview = z
     read: z.int(),
     added: people,
     changed: people,
+    renamed: people.exactOptional().describe("The people who get another name, each as `before → after`."),
     left: people.describe("The people who have left."),
     asks: z.boolean().describe("So many users would leave that an administrator must confirm."),
     refused: z.array(refusedPerson),

@@ -1,11 +1,13 @@
 // Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
 // written in small batches, so that printing and web requests are not held up.
+
 import type { ErasedPeople } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
+import { isRenaming } from "#domain/people/person-names.ts";
 import {
   listsEverybody,
   type RunCounts,
@@ -67,13 +69,13 @@ export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
   readonly mayRead: boolean;
 }
 
-/** The names of the people whom a run adds, changes and removes. */
-interface RunChanges extends Record<"added" | "changed" | "left", string[]> {
+/** The names of the people whom a run adds, changes, renames and removes. */
+interface RunChanges extends Record<"added" | "changed" | "renamed" | "left", string[]> {
   /** True if so many users leave that an administrator must confirm. */
   asks: boolean;
 }
 
-const noChanges = (): RunChanges => ({ added: [], changed: [], left: [], asks: false });
+const noChanges = (): RunChanges => ({ added: [], changed: [], renamed: [], left: [], asks: false });
 
 /** What a synchronisation run would do. */
 export interface RunPreview extends RunChanges {
@@ -382,8 +384,13 @@ export class SourceRuns {
       .map(([, person]) => person);
     await this.#closeLeavers(by, [...before, ...leaving]);
     await forEachInBatches(changed, async (person) => {
+      const { id, login } = person.person;
+      const former = known.get(id) ?? this.#deps.accounting.query({ name: "user-by-login", login });
       const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
       if (change) count(change, displayNameOf(person));
+      const { name } = person.person.fields;
+      if (change === "changed" && former && name && isRenaming(former, name))
+        done.renamed.push(`${former.name} → ${name}`);
     });
     if (this.#isStopped) return { counts, problem: "broken-off" };
     await units.update(this.#deps.accounting, by, source.name);

@@ -10,7 +10,7 @@ import {
   text,
   usageError,
 } from "#cli/declare.ts";
-import { formatSkippedInput, readFileArgument } from "#cli/list-files.ts";
+import { formatSkippedInput, readFileArgument, warnOfSkippedRows } from "#cli/list-files.ts";
 import { spans } from "#domain/calendar.ts";
 import { mentionUnaskedActivities } from "#features/people/cli.ts";
 import { keptPeopleSentences } from "#words/kept-people.ts";
@@ -62,6 +62,7 @@ async function importList(
     ? await sendList(context, preview, preview)
     : await sendList(context, () => client.call("POST /api/v1/imports", request), preview);
   const { added, changed, credited } = value;
+  if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
     formatReading(context, value),
     credited === undefined
@@ -85,6 +86,7 @@ async function importAccounts(
   const request = { document: await readFileArgument(file), query };
   const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
   const { members, unlimited, credit } = value;
+  if (!dryRun) warnOfSkippedRows(context, value.refused.length);
   const lines = [
     say(dryRun ? "cli.import.would" : "cli.import.done", value),
     say("import.accounts.members", { n: members }),

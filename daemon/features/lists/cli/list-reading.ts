@@ -64,7 +64,7 @@ const describePerson = ({ name, department }: Person): string =>
 
 /** Formats what was recognised, the logins that are made, and the rows to check. */
 export function formatReading({ say, table }: Context, shown: Shown): Lines {
-  const { layout, sheets, unreadEnds, made = [], columns, ending, endingInAll = 0 } = shown;
+  const { layout, sheets, unreadEnds, made = [], renamed, columns, ending, endingInAll = 0 } = shown;
   const numbered = sheets?.map((name, i) => `${i + 1} ${name}`).join(", ");
   return [
     layout && say("import.layout", { product: say(`import.layout.${layout}`) }),
@@ -76,6 +76,8 @@ export function formatReading({ say, table }: Context, shown: Shown): Lines {
         ["", describePerson],
       ]),
     formatRowsToCheck(say, shown),
+    renamed && say("import.renamed", { n: renamed.length }),
+    renamed?.map(({ login, before, after }) => `  ${login} · ${before} → ${after}`),
     ending && `${say("import.ending", { n: endingInAll })}: ${ending.map(({ login }) => login).join(", ")}`,
     ending && say("import.ending.hint"),
     shown.keptEnds && say("import.kept-ends", { logins: shown.keptEnds.join(", ") }),

@@ -1,7 +1,7 @@
 // Command `school-year`: starts a school year from one list of users, updating classes, people who leave,
 // credit and page quotas.
 import { amount, command, dryRunOption, text, upload } from "#cli/declare.ts";
-import { formatSkippedInput } from "#cli/list-files.ts";
+import { formatSkippedInput, warnOfSkippedRows } from "#cli/list-files.ts";
 import { parseUntil } from "#cli/until.ts";
 import { formatReading, readingOptions, sendList } from "./list-reading.ts";
 import { formatListedCredit, listedCreditOptions } from "./listed-credit.ts";
@@ -26,6 +26,7 @@ export const schoolYearCommand = command("school-year <file>", {
     const start = () => client.call("POST /api/v1/school-year", { document, query });
     return importWithSlips(context, { slips, mailLinks, dryRun }, async () => {
       const value = await (dryRun ? sendList(context, preview, preview) : sendList(context, start, preview));
+      if (!dryRun) warnOfSkippedRows(context, value.refused.length);
       const sums = (["before", "after"] as const).map((when) => {
         const { people, credit } = value[when];
         return `${say(`year.${when}`)}: ${say("cli.year", { people, credit: money(credit) })}`;

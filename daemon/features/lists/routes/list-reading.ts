@@ -57,6 +57,10 @@ export const readingAnswer = {
     .array(z.string())
     .exactOptional()
     .describe("The logins of listed people whose account keeps an expiry date that the list does not give."),
+  renamed: z
+    .array(z.object({ login: z.string(), before: z.string(), after: z.string() }))
+    .exactOptional()
+    .describe("The first thousand accounts to which the list gives another name."),
   loginsFrom: z.enum(loginOrigins).exactOptional(),
   made: z
     .array(z.object({ row: z.int(), login: z.string(), ...person }))

@@ -42,6 +42,9 @@ export const listReading = {
   "import.check.choose": "Choose",
   "import.check.new": "A new person",
   "import.check.new-as": "New: {login}",
+  "import.renamed": { one: "{n} account gets another name", other: "{n} accounts get another name" },
+  "import.renamed.hint":
+    "An account keeps its credit and cards. If its login has passed to a newcomer, close it first.",
   "import.ending": { one: "{n} account ends now", other: "{n} accounts end now" },
   "import.ending.hint":
     "They close within a minute, and no undo reopens them. Cards, codes and passwords are deleted. Their credit is kept.",
@@ -58,7 +61,7 @@ export const listReading = {
   "import.why.which-person": "{what} may already have an account. Say which, or that this is a new person.",
   "import.why.no-such-login": "Nobody has the login {what}.",
   "import.why.login-of-another":
-    "The account {what} has another name, birth date or national number. Choose it, or change the login.",
+    "The account {what} has another national number, or is not a new person's. Choose it, or change the login.",
   "import.why.same-number": "Row {what} has the same number or address under another name.",
   "import.why.bad-date": "“{what}” is not a date. Write it like 2015-03-24.",
   "import.why.either-date": "“{what}” can be read in two ways. Say whether the day comes first.",

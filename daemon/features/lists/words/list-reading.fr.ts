@@ -46,6 +46,9 @@ export const listReading: Translation<typeof english> = {
   "import.check.choose": "Choisir",
   "import.check.new": "Une nouvelle personne",
   "import.check.new-as": "Nouveau : {login}",
+  "import.renamed": { one: "{n} compte change de nom", other: "{n} comptes changent de nom" },
+  "import.renamed.hint":
+    "Un compte garde son crédit et ses cartes. Si son identifiant est passé à quelqu'un d'autre, fermez-le d'abord.",
   "import.ending": { one: "{n} compte prend fin maintenant", other: "{n} comptes prennent fin maintenant" },
   "import.ending.hint":
     "Ils sont fermés dans la minute, sans annulation possible. Cartes, codes et mots de passe sont supprimés. Leur crédit est conservé.",
@@ -63,7 +66,7 @@ export const listReading: Translation<typeof english> = {
     "{what} a peut-être déjà un compte. Indiquez lequel, ou que c'est une nouvelle personne.",
   "import.why.no-such-login": "Personne n'a l'identifiant {what}.",
   "import.why.login-of-another":
-    "Le compte {what} a un autre nom, une autre date de naissance ou un autre numéro national. Choisissez-le, ou changez l'identifiant.",
+    "Le compte {what} a un autre INE, ou n'est pas celui d'une nouvelle personne. Choisissez-le, ou changez l'identifiant.",
   "import.why.same-number": "La ligne {what} porte le même numéro ou la même adresse sous un autre nom.",
   "import.why.bad-date": "« {what} » n'est pas une date. Écrivez-la ainsi : 24/03/2015.",
   "import.why.either-date": "« {what} » se lit de deux façons. Indiquez si le jour vient en premier.",

@@ -1,7 +1,10 @@
 // Tests over the API that a list without logins finds its people again, and asks where it cannot know.
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import writeWorkbook from "write-excel-file/node";
+import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 async function openSchool() {
@@ -216,7 +219,7 @@ test("a user import with logins flags a row whose login or name clashes with an 
   const list = ["Login;Nom;Prénom;INE;Classe", "lea.martin;MARTIN;Léa;150000002BB;6B", "proux;ROUX;Paul;;5A"];
   assert.deepEqual(kinds(await send("imports/preview", list)), ["2 doubt", "3 namesake"]);
   const done = await send("imports?same=3=paul.roux", list);
-  assert.match(done.refused[0].why, /another name, birth date or national number/);
+  assert.match(done.refused[0].why, /another national number/);
   assert.deepEqual(
     [done.added, user("lea.martin")?.department, user("paul.roux")?.department],
     [0, "3A", "5A"],
@@ -247,22 +250,63 @@ test("a mistyped pupil number in an import closes no account, and a confirmed na
   assert.equal((await send("imports/preview", ["léa;Martin;6A", "paul;Roux;6A"])).needsColumns, true);
 });
 
-test("a newcomer who is given a leaver's login does not get the leaver's account", async () => {
+test("the login decides whose row it is, and the preview and the result show each change of name", async () => {
+  for (const [preview, route] of [
+    ["imports/preview", "imports"],
+    ["school-year/preview?group=staff", "school-year?group=staff"],
+  ] as const) {
+    await using school = await openSchool();
+    const { send, classes } = school;
+    const head = "login,name,birth date,department";
+    await send("imports", [
+      head,
+      "md,Marie Dupont,1980-03-24,Sales",
+      "js,Jon Smith,,Sales",
+      "ec,Eva Cole,,Sales",
+    ]);
+    const next = [head, "md,Marie Martin,1980-03-25,Legal", "js,John Smith,,Legal", "ec,Éva COLE,,Legal"];
+    const renamed = [
+      { login: "md", before: "Marie Dupont", after: "Marie Martin" },
+      { login: "js", before: "Jon Smith", after: "John Smith" },
+    ];
+    for (const path of [preview, route]) {
+      const answer = await send(path, next);
+      assert.deepEqual([answer.refused, answer.renamed], [[], renamed], path);
+    }
+    assert.deepEqual(classes("md", "js", "ec"), ["Legal", "Legal", "Legal"]);
+  }
+});
+
+test("a payment is booked by its login, whatever the list calls the person", async () => {
+  await using school = await openSchool();
+  await school.send("imports", ["login,name", "eb,Elizabeth Baker"]);
+  const paid = await school.send("imports?creditAs=taken", ["login,name,credit", "eb,Liz Baker,7.00"]);
+  const { balance } = (await requestApi(school.it.web, "GET", "/api/v1/users/eb")).json;
+  assert.deepEqual([paid.refused, balance], [[], 70_000]);
+});
+
+test("an operator may confirm a login's account, and a row that they call a new person does not get it", async () => {
   await using school = await openSchool();
   const { send, user } = school;
-  const head = "Identifiant;Nom;Prénom;Né(e) le;Classe";
-  await send("imports", [
-    head,
-    "lmartin;MARTIN;Léa;;3A",
-    "proux;ROUX;Paul;24/03/2011;3A",
-    "enoir;NOIR;Eva;;5A",
+  await send("imports", ["login,name", "lmartin,Léa Martin", "proux,Paul Roux"]);
+  const done = await send("imports?same=2=,3=proux", [
+    "login,name",
+    "lmartin,Lucas Martin",
+    "proux,Paul Blanc",
   ]);
-  const next = [head, "lmartin;MARTIN;Lucas;;6B", "proux;ROUX;Paul;02/05/2015;6A", "enoir;NOIR-GRIS;Eva;;4A"];
-  const done = await send("imports", next);
-  assert.deepEqual([done.changed, kinds(done)], [1, ["2 doubt", "3 doubt"]]);
-  assert.deepEqual([user("lmartin")?.name, user("proux")?.department], ["Léa MARTIN", "3A"]);
-  await send("imports?same=3=proux", next);
-  assert.equal(user("proux")?.department, "6A");
+  assert.deepEqual(kinds(done), ["2 doubt", "3 chosen"]);
+  assert.deepEqual([user("lmartin")?.name, user("proux")?.name], ["Léa Martin", "Paul Blanc"]);
+});
+
+test("the import command names a change of name, and counts skipped rows on stderr while it ends with 0", async () => {
+  await using school = await openSchool();
+  const { data } = school.it;
+  await school.send("imports", ["login,name", "md,Marie Dupont"]);
+  const file = join(data, "night.csv");
+  await writeFile(file, "login,name,email\nmd,Marie Martin,\njs,Jon Smith,no address\n");
+  const { code, stdout, stderr } = await runQuoinInProcess(["import", file, "--data", data]);
+  assert.deepEqual([code, stderr], [0, "quoin: 1 row skipped\n"]);
+  assert.match(stdout, /md · Marie Dupont → Marie Martin/);
 });
 
 test("a pupil who comes under a new login keeps the account that their number or birth date proves", async () => {

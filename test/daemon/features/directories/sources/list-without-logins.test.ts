@@ -1,10 +1,12 @@
 // Tests a synchronised list that has no logins: who is found again, who leaves, and what an erasure takes out of it.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeWorkbook from "write-excel-file/node";
 import { ErasedPeople, hashUserIdentifiers } from "#books/index.ts";
 import type { SourceName, UserId } from "#domain/ids.ts";
 import { systemClock as clock } from "#runtime/clock.ts";
+import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 
 const source = "pupils" as SourceName;
@@ -135,4 +137,23 @@ test("a damaged cell of a synchronised list takes nothing away, and a damaged ke
   const run = await send([head, "lea;1001;3,00E+02;4,56E+15", "hugo;1,00E+03;6A;", "#REF!;#REF!;6A;"]);
   assert.deepEqual([run.counts[0], run.counts[2], run.rows], [0, 0, ["2", "2", "3", "4", "3"]]);
   assert.deepEqual([user("lea")?.department, user("lea")?.cards], ["3E2", cards]);
+});
+
+test("the preview of a synchronised list shows whom it renames, and the login decides", async () => {
+  await using school = await openSchool();
+  const { it, accounting, send, user } = school;
+  const list = ["login,name", "md,Marie Martin"];
+  await send(list);
+  const { id, sources } = user("md") ?? assert.fail();
+  // The account is as an earlier file left it.
+  const earlier = {
+    ...user("md"),
+    name: "Marie Dupont",
+    sources: sources?.map((each) => ({ ...each, digest: "" })),
+  };
+  it.box.world.records.set(keys.user(id), { value: earlier, revision: 1_000 });
+  const { renamed } = (await requestApi(it.web, "POST", "/api/v1/sources/pupils/preview")).json;
+  assert.deepEqual(renamed, { n: 1, names: ["Marie Dupont → Marie Martin"] });
+  assert.deepEqual((await send(list)).counts, [0, 1, 0]);
+  assert.equal(accounting.query({ name: "user", id })?.name, "Marie Martin");
 });
