@@ -56,6 +56,18 @@ interface ActivityMember {
 export const hasActivityChoice = ({ activities = [], optionalActivities = [] }: ActivityMember): boolean =>
   activities.length > 1 || activities.includes(everyActivity) || optionalActivities.length > 0;
 
+/**
+ * Whether a person's pages wait until they name an activity. Optional activities never cause that: they are offered
+ * where the person can answer, and without an answer the usual activity and payer apply.
+ */
+export const mustChooseActivity = ({
+  activities = [],
+  optionalActivities = [],
+  asksActivity,
+}: ActivityMember): boolean =>
+  asksActivity === true &&
+  hasActivityChoice({ activities: activities.filter((each) => !optionalActivities.includes(each)) });
+
 /** Whether a person has a choice of activities but is not asked which one pays. */
 export const isActivityUnasked = (person: ActivityMember): boolean =>
   hasActivityChoice(person) && !person.asksActivity;
@@ -68,6 +80,12 @@ export const withOptionalActivity = (
   activities: [...activities, activity],
   optionalActivities: [...optionalActivities, activity],
 });
+
+/** Whoever sets a person's activities leaves the optional ones, to which a budget's head may have added them. */
+export const keepOptionalActivities = (
+  activities: readonly string[],
+  { optionalActivities = [] }: ActivityMember,
+): readonly string[] => [...new Set([...activities, ...optionalActivities])];
 
 /** An organisational unit, such as a department or a group, with its number of members. */
 export interface UnitView {

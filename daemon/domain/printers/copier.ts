@@ -237,6 +237,8 @@ export interface CopierTerms extends CopierPrices {
   readonly purse?: SharedPurse;
   /** Set if the user must choose an activity (a project to charge) before copying. */
   readonly asksActivity?: true;
+  /** Set if the user is asked for an activity, but may copy without an answer. */
+  readonly offersActivity?: true;
   /** Set if a cut lowers these limits: that of this box, or of one that holds a part of the money. */
   readonly isCutOff?: true;
 }

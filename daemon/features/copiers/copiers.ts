@@ -193,12 +193,13 @@ export class Copiers {
     return results.every(Boolean);
   }
 
-  /** Says whether the user must choose an activity before a copier at this terminal unlocks. */
-  asksActivity(terminal: TerminalName, user: UserId): boolean {
+  /** Says whether the user is asked for an activity before they copy. Only with `canAsk` does an optional one count. */
+  asksActivity(terminal: TerminalName, user: UserId, canAsk: boolean): boolean {
     const { accounting } = this.#parts;
-    return this.#copiersAt(terminal).some(
-      ({ copier }) => accounting.query({ name: "copier-terms", copier: copier.name, user })?.asksActivity,
-    );
+    return this.#copiersAt(terminal).some(({ copier }) => {
+      const terms = accounting.query({ name: "copier-terms", copier: copier.name, user });
+      return terms?.asksActivity || (canAsk && terms?.offersActivity);
+    });
   }
 
   /**

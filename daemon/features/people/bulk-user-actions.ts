@@ -126,5 +126,8 @@ function unitChange(
   const before = user[field] ?? [];
   const isUnit = (name: string): boolean => (kind === "group" ? includesGroup([name], unit) : name === unit);
   if (joins === before.some(isUnit)) return undefined;
-  return { [field]: joins ? [...before, unit] : before.filter((name) => !isUnit(name)) };
+  if (joins) return { [field]: [...before, unit] };
+  const without = (names: readonly string[]): readonly string[] => names.filter((name) => !isUnit(name));
+  const optional = kind === "activity" ? user.optionalActivities : undefined;
+  return { [field]: without(before), ...(optional && { optionalActivities: without(optional) }) };
 }

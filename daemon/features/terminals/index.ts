@@ -13,7 +13,7 @@ import type { TerminalService } from "#terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { applyConfiguredTerminals } from "./configured-terminals.ts";
 import { BoxDevices } from "./devices.ts";
-import { listLoneReaders, tellOfUnconfirmed } from "./lone-readers.ts";
+import { canAskAt, listLoneReaders, tellOfUnconfirmed } from "./lone-readers.ts";
 import { RunningTerminals } from "./running-terminals.ts";
 import type { TerminalsService } from "./service.ts";
 import { createSimulation } from "./simulation.ts";
@@ -71,6 +71,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     binding,
     clock,
     asksSecondFactor: () => config.people.secondFactor,
+    canAsk: (place) => canAskAt(core, place),
     onCard: (user, place) => {
       const lone = listLoneReaders(core).find(({ name }) => name === place);
       if (lone)

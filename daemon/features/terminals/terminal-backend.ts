@@ -59,6 +59,8 @@ interface TerminalServiceParts
   readonly binding: CardBinding;
   /** True if a user must set up a second factor before they may use their role. */
   readonly asksSecondFactor: () => boolean;
+  /** Whether a terminal can show a question and take its answer. */
+  readonly canAsk: (place: TerminalName) => boolean;
   readonly onCard?: (user: UserId, place: TerminalName) => void;
 }
 
@@ -79,6 +81,7 @@ export function createTerminalService({
   follow,
   clock,
   asksSecondFactor,
+  canAsk,
   onCard,
 }: TerminalServiceParts): TerminalService {
   /**
@@ -227,7 +230,13 @@ export function createTerminalService({
       const changeOutcome =
         jobAnswer &&
         (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...jobAnswer }));
-      return isRefusal(changeOutcome) ? changeOutcome : releases.release(request);
+      if (isRefusal(changeOutcome)) return changeOutcome;
+      const question = accounting.query({
+        name: "optional-activity",
+        job: request.job,
+        printer: request.printer,
+      });
+      return question && canAsk(at.terminal) ? question : releases.release(request);
     },
     tellOwner: (request, refusal) => releases.tellOwner(request, refusal),
     refused: (request, refusal) => releases.refused(request, refusal),
@@ -245,7 +254,7 @@ export function createTerminalService({
       const isVisitor = accounting.query({ name: "user", id: user })?.visit !== undefined;
       return copiers.visit(place, { user, copied, isVisitor, ...(scansOnly ? { scansOnly } : {}) });
     },
-    asksCopies: (user, place) => copiers.asksActivity(place, user),
+    asksCopies: (user, place) => copiers.asksActivity(place, user, canAsk(place)),
     ...createPayerService(accounting, copiers),
     takesCards: (place) => payments.takesCards(place),
     payByCard: (user, amount, place) => payments.payByCard(place, user, amount),

@@ -24,7 +24,6 @@ export function mayPrintFor(
 /** Returns the chosen activity if the user may use it, or else the only one that is not optional. */
 export function activityOf(view: KeyReader, user: User, chosen: string | undefined): string | undefined {
   if (chosen !== undefined && mayPrintFor(view, user, chosen)) return chosen;
-  if (user.asksActivity && hasActivityChoice(user)) return undefined;
   const [usual, another] = user.activities?.filter((each) => !user.optionalActivities?.includes(each)) ?? [];
   return another === undefined && usual !== everyActivity ? usual : undefined;
 }

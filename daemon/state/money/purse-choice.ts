@@ -15,7 +15,12 @@ import {
   toBudgetName,
 } from "#domain/limits/purse.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
-import { everyActivity, hasActivityChoice, noActivity } from "#domain/people/organisational-unit.ts";
+import {
+  everyActivity,
+  hasActivityChoice,
+  mustChooseActivity,
+  noActivity,
+} from "#domain/people/organisational-unit.ts";
 import { isPayingVisitor, type User } from "#domain/people/user.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
@@ -201,12 +206,16 @@ export function findPurseOutsideActivities(view: KeyReader, user: User): Purse |
   return listOwnPurses(view, user).find((purse) => budgetOwnerOf(purse)?.kind !== "activity");
 }
 
-/** Returns the question of which activity a job is for, if its owner is asked that and has not answered. */
+/**
+ * Returns the question of which activity a job is for, if its owner is asked that and has not answered. Whether the
+ * job waits for the answer is told by `mustChooseActivity`.
+ */
 export function checkActivityChosen(view: KeyReader, user: User, named: NamedAccount): Refusal | undefined {
   if (!user.asksActivity || !hasActivityChoice(user)) return undefined;
-  if (activityOfChoice(view, user, named) !== undefined) return undefined;
-  // Choosing another payer is the answer "none".
-  if (findNamedAccount(view, user, named).purse && findPurseOutsideActivities(view, user)) return undefined;
+  const { purse, activity } = findNamedAccount(view, user, named);
+  // Where the question is optional, choosing a payer answers it too.
+  const answer = mustChooseActivity(user) ? activityOfChoice(view, user, named) : (purse ?? activity);
+  if (answer !== undefined) return undefined;
   const activities = user.activities?.filter((each) => each !== everyActivity) ?? [];
   return refuse("activity-needed", { activities: activities.join("\n") });
 }

@@ -1,5 +1,6 @@
 // Chooses the prices, the payer and the offered pages of a print, a copy, a scan, a fax or an order. It writes
 // nothing, so the price that is shown and the price that is charged both come from here.
+
 import { defined } from "#domain/defined.ts";
 import type { PriceName, QueueName } from "#domain/ids.ts";
 import { noPrices, pricesFor, type Quote, type UserPrices } from "#domain/jobs/charges/price.ts";
@@ -8,6 +9,7 @@ import type { SideSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf, toPurseField } from "#domain/limits/purse.ts";
 import { smallestCoin } from "#domain/money/money.ts";
+import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import {
@@ -62,7 +64,7 @@ export interface PricedPages {
   /** The user whose pages are charged, to their credit or to another purse. */
   readonly payer?: User;
   readonly activity?: string;
-  /** Set while the payer must still say which activity the pages are for. */
+  /** Set while a payer who is asked has not said which activity the pages are for. */
   readonly question?: Refusal;
   /** Which purse pays, and why. Present if `payer` is. */
   readonly choice?: PurseChoice;
@@ -82,10 +84,11 @@ export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages 
   const { payer, named, ruledActivity, listed, shortfall, paidBy } = pages;
   if (!payer) return { quote: listed, shortfall, ...defined({ activity: ruledActivity }) };
   const asked = ruledActivity ?? activityOfChoice(view, payer, named);
-  const question = asked === undefined ? checkActivityChosen(view, payer, named) : undefined;
+  const question = ruledActivity === undefined ? checkActivityChosen(view, payer, named) : undefined;
   const account = findNamedAccount(view, payer, named);
-  // Somebody who is asked for an activity anyway gets that question, whose answer replaces the typed account.
-  if (account.refusal && shortfall === "refuse" && !question) return account.refusal;
+  // Somebody who must choose an activity anyway gets that question, whose answer replaces the typed account.
+  if (account.refusal && shortfall === "refuse" && !(question && mustChooseActivity(payer)))
+    return account.refusal;
   const choose = shortfall === "refuse" ? choosePurse : choosePurseLeniently;
   const choice: PurseChoice | Refusal = paidBy
     ? { purse: paidBy, because: "default", allowsCredit: true }

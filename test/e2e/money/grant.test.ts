@@ -42,6 +42,7 @@ test("a terminal prints at once on the grant that its member chooses, and names 
   await box.client.call("PUT /api/v1/budgets/{kind}/{name}/members/{login}", {
     params: { kind: "activity", name: "ERC", login: "amelie" },
   });
+  await box.quoin("user", "change", "amelie", "--asks-activity");
   const { shows, press, card } = await openKioskScreen(t, box, {
     size: { width: 800, height: 480 },
     language: "fr",

@@ -174,13 +174,12 @@ function UnitsFact({ user, kind }: Props & { readonly kind: "group" | "activity"
   const field = kind === "group" ? "groups" : "activities";
   const format = (names: readonly string[]): string =>
     names.map((name) => (name === "*" ? say("unit.every-activity") : titleOf(name))).join(", ");
-  const inherited = kind === "group" ? user.inheritedGroups : undefined;
-  const note = inherited && say("group.inherited.list", { groups: format(inherited) });
+  // Neither is removed here: a group comes through another unit, and an optional activity has its own list of members.
+  const others = kind === "group" ? user.inheritedGroups : user.optionalActivities;
+  const note = others && say("group.inherited.list", { groups: format(others) });
+  const own = (user[field] ?? []).filter((name) => !others?.includes(name));
   return (
-    <ValueFact
-      label={say(`admin.account.${field}`)}
-      {...useField(user, field)(user[field] ?? [], format, note)}
-    >
+    <ValueFact label={say(`admin.account.${field}`)} {...useField(user, field)(own, format, note)}>
       {({ value: names, change }) => <UnitsInput kind={kind} words={names} change={change} />}
     </ValueFact>
   );

@@ -1,4 +1,5 @@
 // Decides print-room orders. The accepted quote is reserved, and charged as the order is printed.
+
 import { defined } from "#domain/defined.ts";
 import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
 import { quoteDocument } from "#domain/jobs/charges/price.ts";
@@ -17,6 +18,7 @@ import {
 import type { Purse } from "#domain/limits/purse.ts";
 import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
+import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
@@ -116,7 +118,7 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   if (!isOffered(wish.binding, bindings)) return refuse("bad-input", { field: "binding" });
   // The owner cannot change the activity once the job is an order.
   const person = view.get(keys.user(user));
-  const activityRefusal = person && checkActivityChosen(view, person, job);
+  const activityRefusal = person && mustChooseActivity(person) && checkActivityChosen(view, person, job);
   if (activityRefusal) return activityRefusal;
   // Its owner hands the document over, so their computer no longer holds it back.
   const ordered = toHeldJob({ ...job, heldByClient: false, ticket, order: id });

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { SourceName, UserId } from "#domain/ids.ts";
 import type { BudgetMembership, ListedBudget } from "#domain/limits/budget.ts";
 import { type BudgetOwner, isSameBudget } from "#domain/limits/purse.ts";
-import { hasActivityChoice, withOptionalActivity } from "#domain/people/organisational-unit.ts";
+import { withOptionalActivity } from "#domain/people/organisational-unit.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -17,7 +17,7 @@ import {
   titleOfBudget,
   unitOfBudget,
 } from "#state/money/budgets.ts";
-import { findPresetPurse, isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
+import { isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -84,14 +84,13 @@ function setBudgetMember(command: Command, view: View): Done | Refusal {
   return done;
 }
 
-/** Adds a budget's activity to a person's own, and has them asked, or takes it away unless a source gives it. */
+/** Adds a budget's activity to a person's own as an optional one, or takes it away unless a source gives it. */
 function saveActivity(view: View, member: User, owner: BudgetOwner, isMember: boolean): User {
   if (owner.kind !== "activity") return member;
-  if (isMember) {
-    if (belongsToUnit(view, member, owner)) return member;
-    const asks = needsAsking(view, member, owner) && { asksActivity: true };
-    return saveUser(view, { ...member, ...withOptionalActivity(member, owner.name), ...asks });
-  }
+  if (isMember)
+    return belongsToUnit(view, member, owner)
+      ? member
+      : saveUser(view, { ...member, ...withOptionalActivity(member, owner.name) });
   const without = (names: readonly string[] = []): string[] =>
     names.filter((name) => !isSameBudget(owner, { kind: owner.kind, name }));
   const change = {
@@ -103,14 +102,6 @@ function saveActivity(view: View, member: User, owner: BudgetOwner, isMember: bo
   return isOptional || !checkFieldsNotSynced(member, change, exists)
     ? saveUser(view, { ...member, ...change })
     : member;
-}
-
-/** A new member is asked, unless they have usual activities and print without one, or the budget will be their only payer. */
-function needsAsking(view: View, member: User, owner: BudgetOwner): boolean {
-  if (hasActivityChoice(member)) return member.activities?.length === member.optionalActivities?.length;
-  const hasPayer =
-    member.activities?.length || findPresetPurse(view, member, undefined).because !== "default";
-  return Boolean(hasPayer) || !budgetOf(view, owner)?.pays;
 }
 
 function saveUser(view: View, changed: User): User {

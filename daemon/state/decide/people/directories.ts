@@ -5,6 +5,7 @@ import { defined } from "#domain/defined.ts";
 import { type BoxId, type SourceName, type UserId, userAccount } from "#domain/ids.ts";
 import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { isDirectoryLogin, normalizeLogin } from "#domain/people/login.ts";
+import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
 import { isAdministrator, isClosedByHand, type PersonSource, type User } from "#domain/people/user.ts";
 import {
   addRecentLeavers,
@@ -390,17 +391,14 @@ function setLimit(view: View, { id, limited }: User): boolean {
 }
 
 /** Returns this source's fields, except those that a higher-priority source already supplies. Optional activities stay. */
-function pickSourceFields(
-  view: View,
-  { source, fields }: Command<"sync-person">,
-  { sources = [], optionalActivities = [] }: User,
-): SyncedFields {
+function pickSourceFields(view: View, { source, fields }: Command<"sync-person">, user: User): SyncedFields {
+  const { sources = [] } = user;
   const order = view.get(keys.source(source))?.order ?? 0;
   const earlier = sources.filter(
     ({ name }) => name !== source && (view.get(keys.source(name))?.order ?? Number.POSITIVE_INFINITY) < order,
   );
   const taken = new Set(earlier.flatMap((each) => each.fields));
-  const activities = fields.activities && [...new Set([...fields.activities, ...optionalActivities])];
+  const activities = fields.activities && keepOptionalActivities(fields.activities, user);
   const given = { ...fields, ...defined({ activities }) };
   return Object.fromEntries(Object.entries(given).filter(([field]) => !taken.has(field)));
 }

@@ -7,6 +7,7 @@ import { availableCredit, openAccount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import { fitOwnGroups } from "#domain/people/group-nesting.ts";
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
+import { keepOptionalActivities } from "#domain/people/organisational-unit.ts";
 import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
@@ -184,7 +185,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
   if (isRefusal(renamed)) return renamed;
   const refused = checkGroupCount(command.change.groups) ?? validateChange(view, before, command.change);
   if (refused) return refused;
-  const { activities = [], optionalActivities = [] } = { ...before, ...command.change };
+  const given = { ...before, ...command.change };
   // An operator who gives a password to somebody who left a source has decided to keep them.
   const { leftSource: _decided, ...kept } = before;
   const changed = withoutEmpty<User>(
@@ -193,7 +194,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
       ...command.change,
       ...keepAliases(view, before, command.change),
       ...renamed,
-      optionalActivities: optionalActivities.filter((each) => activities.includes(each)),
+      activities: keepOptionalActivities(given.activities ?? [], given),
       version: nextVersion(before),
     },
     alwaysStoredFields,

@@ -1,7 +1,9 @@
 // Queries about why a job waits for its owner, and where it can print.
+
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
+import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import { listPrintersOfJob } from "#state/decide/jobs/payer-and-print-checks.ts";
 import { findSuggestion } from "#state/decide/jobs/suggestions.ts";
@@ -26,6 +28,8 @@ export interface QuestionQueries {
    * or whether to use a cheaper printer.
    */
   "optional-question": { input: { job: JobId }; answer: Refusal | undefined };
+  /** The question about an optional activity, which a release does not wait for. */
+  "optional-activity": { input: { job: JobId; printer: PrinterName }; answer: Refusal | undefined };
 }
 
 const scope = { whole: "Its job is found with a scoped query." };
@@ -39,6 +43,10 @@ export const questionQueries: QueryTable<QuestionQueries> = {
     scope: { filter: (printers, { includesPrinter }) => printers.filter(includesPrinter) },
   },
   "job-question": { answer: (state, { job }) => findQuestion(state, state.jobs.job(job)), scope },
+  "optional-activity": {
+    answer: (state, { job, printer }) => findOptionalActivity(state, state.jobs.job(job), printer),
+    scope,
+  },
   "optional-question": {
     answer: (state, { job }) => findOptionalQuestion(state, state.jobs.job(job)),
     scope,
@@ -78,9 +86,23 @@ function findObstacle(state: StateReader, job: Job): Refusal | undefined {
   return first;
 }
 
+function findOptionalActivity(
+  state: StateReader,
+  job: Job | undefined,
+  printer: PrinterName | undefined,
+): Refusal | undefined {
+  const owner = job?.sender.user && state.get(keys.user(job.sender.user));
+  if (!job || !printer || !owner?.asksActivity || mustChooseActivity(owner)) return undefined;
+  const { question } = new Rehearsal(state, "verdict").examine(job, printer);
+  return question?.refused === "activity-needed" ? question : undefined;
+}
+
 function findOptionalQuestion(state: StateReader, job: Job | undefined): Refusal | undefined {
   if (!job || !hasStrength(job.sender.strength, "bound")) return undefined;
-  const isTracked = state.get(keys.queue(job.queue))?.mode === "tracked";
+  const queue = state.get(keys.queue(job.queue));
+  const activity = findOptionalActivity(state, job, queue?.printers[0]);
+  if (activity) return activity;
+  const isTracked = queue?.mode === "tracked";
   if (!isTracked && !readRuleBook(state)?.rules.some(({ action }) => action.do === "suggest"))
     return undefined;
   const [cheapest] = [...examineAtQueue(state, job)]

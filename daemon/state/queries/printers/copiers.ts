@@ -12,6 +12,7 @@ import type { QuotaUnit } from "#domain/limits/quota.ts";
 import { spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import type { Money } from "#domain/money/money.ts";
+import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import {
   type Copier,
@@ -175,7 +176,7 @@ function computeTermsOf(
       amount: leftIn("amount"),
     }),
     ...(limits.some(({ owner }) => owner.kind !== "user") ? { sharesQuota: true } : {}),
-    ...(black.question ? { asksActivity: true } : {}),
+    ...(black.question && (mustChooseActivity(user) ? { asksActivity: true } : { offersActivity: true })),
   };
   return extendCopierTerms(state, terms, user, activity);
 }

@@ -156,3 +156,15 @@ test("somebody who joins an activity and is to be asked may also answer 'none'",
     [{ name: "grant" }, { name: "-" }],
   );
 });
+
+test("a script that sets a person's activities leaves an optional one, which ends when they leave it", async () => {
+  await using it = await startFurnishedApi();
+  const { id } = await get(it, "users/ann");
+  await act(it, [id], { act: "join", kind: "activity", unit: "grant", asks: true }, "join-optional");
+  const body = { activities: ["choir"] };
+  const { json } = await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body });
+  assert.deepEqual([json.activities, json.optionalActivities], [["choir", "grant"], ["grant"]]);
+  await act(it, [id], { act: "leave", kind: "activity", unit: "grant" }, "leave-optional");
+  const { activities, optionalActivities } = await get(it, "users/ann");
+  assert.deepEqual([activities, optionalActivities], [["choir"], undefined]);
+});

@@ -97,3 +97,28 @@ test("at a printer that needs a PIN, a card that was copied prints nothing; with
     "the PIN of the visit before counts no more",
   );
 });
+
+test("a terminal asks about an optional activity only if it can show the question and take the answer", async () => {
+  await using it = await startFurnishedApi();
+  const { accounting, clock } = it.box.deps;
+  const { id: user } = accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const change = { activities: ["grant"], optionalActivities: ["grant"], asksActivity: true };
+  it.box.world.must({ name: "change-user", by, user, change });
+  const { id: job, ticket } = it.box.hold("Essay", user);
+  const service = createTerminalService({
+    accounting,
+    clock,
+    canAsk: (place: string) => place === "screen",
+    releases: { release: async () => "released" },
+  } as unknown as Parameters<typeof createTerminalService>[0]);
+  const request = { job, printer: "hall" as PrinterName, ticket, by };
+  const at = (terminal: string) => ({ terminal: terminal as TerminalName, user });
+  assert.equal(await service.release({ ...request, at: at("lone-reader") }), "released");
+  assert.partialDeepStrictEqual(await service.release({ ...request, at: at("screen") }), {
+    refused: "activity-needed",
+  });
+  assert.equal(
+    await service.release({ ...request, at: at("screen"), jobAnswer: { activity: "-" } }),
+    "released",
+  );
+});

@@ -178,6 +178,19 @@ for (const [mode, isOpen, waits] of [
     assert.deepEqual(it.accounting.query({ name: "job-question", job: it.job.id }), {});
   });
 
+for (const isOpen of [false, true])
+  test(`a direct job ${isOpen ? "waits for an optional activity in an open" : "prints without its optional activity if there is no"} window`, async () => {
+    const it = createArrivalsFixture("direct", [onePagePrinted]);
+    const change = { activities: ["grant"], optionalActivities: ["grant"], asksActivity: true };
+    it.world.must({ name: "change-user", by: operator, user: ann, change });
+    it.window.isOpen = isOpen;
+    const arrivals = it.begin();
+    arrivals.accepted(it.job);
+    await it.live(arrivals, minute);
+    arrivals.close();
+    assert.deepEqual([it.tried.length, findQuestion(it)], isOpen ? [0, "activity-needed"] : [1, undefined]);
+  });
+
 test("a direct job whose printer stays off is given up after ten minutes, and its owner is told once", async () => {
   const it = createArrivalsFixture("direct", [printerOffFault, onePagePrinted]);
   await it.act({ name: "choose-notice", by: operator, user: ann, event: "refused", notice: "none" });

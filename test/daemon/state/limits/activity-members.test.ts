@@ -53,20 +53,35 @@ test("a session that is no longer recent adds and removes a member of an activit
   assert.equal(world.reader.get(keys.user(amelie))?.activities, undefined);
 });
 
-test("somebody who is added to an activity's budget is in the activity, and is asked which one pays", () => {
+const isAsked = (world: World, named: { readonly activity?: string }): boolean =>
+  answerQuery({ name: "activity-asked", user: amelie, named }, world.reader);
+
+test("somebody who is added to an activity's budget is in the activity, and prints as before unless they choose it", () => {
   const world = createSchoolWithGrant();
   setMember(world, true);
-  assert.deepEqual(world.reader.get(keys.user(amelie))?.activities, ["theatre"]);
+  const { activities, asksActivity } = world.reader.get(keys.user(amelie)) ?? {};
+  assert.deepEqual([activities, asksActivity], [["theatre"], undefined]);
   assert.equal(world.reader.get(keys.budgetMember(amelie)), undefined);
   assert.deepEqual(answerQuery({ name: "activities-of", user: amelie, limit: 9 }, world.reader).activities, [
     { name: "theatre" },
     { name: noActivity },
   ]);
-  assert.equal(answer(world), "activity-needed");
+  assert.deepEqual(answer(world), ["department:Lettres", undefined]);
   assert.deepEqual(answer(world, "theatre"), ["activity:theatre", "theatre"]);
   assert.deepEqual(answer(world, "theatre", noActivity), ["department:Lettres", undefined]);
   assert.deepEqual(answer(world, noActivity, "theatre"), ["activity:theatre", "theatre"]);
   assert.deepEqual(release(world, sendJob(world, 1, 0, { purse: "credit" })), [undefined, undefined]);
+});
+
+test("a member who is asked, as version 0.5 stored every member, gets the question but prints without an answer", () => {
+  for (const usual of [undefined, "choir"]) {
+    const world = createSchoolWithGrant();
+    changeAmelie(world, { activities: usual ? [usual] : [], asksActivity: true });
+    setMember(world, true);
+    assert.deepEqual([isAsked(world, {}), isAsked(world, { activity: usual ?? noActivity })], [true, false]);
+    assert.deepEqual(answer(world), ["department:Lettres", usual]);
+    assert.equal(release(world, sendJob(world, 1, 0, { activity: "mistyped" })), "purse-not-allowed");
+  }
 });
 
 test("somebody for whom nothing else pays is not asked", () => {
@@ -83,18 +98,30 @@ test("a head cannot make somebody who prints without an activity choose one for 
   assert.deepEqual(answer(world), ["department:Lettres", undefined]);
 });
 
-test("somebody who always prints for an activity cannot answer 'none'", () => {
+test("a member who must choose among their usual activities still must, and cannot answer 'none'", () => {
   const world = createSchoolWithGrant();
-  changeAmelie(world, { activities: ["choir"] });
+  changeAmelie(world, { activities: ["choir", "chess"], asksActivity: true });
   setMember(world, true);
-  assert.equal(answer(world, noActivity), "activity-needed");
+  assert.deepEqual([answer(world), answer(world, noActivity)], ["activity-needed", "activity-needed"]);
   assert.deepEqual(answer(world, "choir"), ["department:Lettres", "choir"]);
+});
+
+test("setting a member's activities leaves the one whose budget they were added to", () => {
+  const world = createSchoolWithGrant();
+  changeAmelie(world, { department: "" });
+  setMember(world, true);
+  for (const activities of [["choir"], ["choir", "theatre"], []]) {
+    changeAmelie(world, { activities });
+    assert.deepEqual(world.reader.get(keys.user(amelie))?.optionalActivities, ["theatre"]);
+    assert.deepEqual(answer(world), ["activity:theatre", "theatre"]);
+  }
+  assert.deepEqual(world.reader.get(keys.user(amelie))?.activities, ["theatre"]);
 });
 
 test("leaving the activity ends its budget's membership, and the reverse", () => {
   const world = createSchoolWithGrant();
   setMember(world, true);
-  changeAmelie(world, { activities: [] });
+  changeAmelie(world, { activities: [], optionalActivities: [] });
   assert.equal(world.reader.get(keys.user(amelie))?.optionalActivities, undefined);
   assert.deepEqual(answer(world), ["department:Lettres", undefined]);
   changeAmelie(world, { activities: ["theatre"] });
@@ -113,7 +140,12 @@ test("pages bear the activity's code where its budget pays as a group's payer", 
 });
 
 test("a member whom an older box listed joins the activity, and the same purses pay", () => {
-  for (const before of [{}, { department: "" }, { activities: ["choir"] }]) {
+  for (const before of [
+    {},
+    { department: "" },
+    { activities: ["choir"] },
+    { activities: ["choir"], asksActivity: true },
+  ]) {
     const world = createSchoolWithGrant();
     changeAmelie(world, before);
     world.records.set(keys.budgetMember(amelie), {

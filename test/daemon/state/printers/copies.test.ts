@@ -286,6 +286,14 @@ test("a copier is locked outside its opening hours, and photocopies made at a fo
   assert.equal(at("c3", noon), "copied-without-right");
 });
 
+test("a copier offers an optional activity, but opens without an answer", () => {
+  const world = withCopier();
+  const change = { activities: ["grant"], optionalActivities: ["grant"], asksActivity: true };
+  world.must({ name: "change-user", by: operator, user: amelie, change });
+  assert.deepEqual([terms(world)?.asksActivity, terms(world)?.offersActivity], [undefined, true]);
+  assert.equal(terms(world, { activity: "grant" })?.offersActivity, undefined);
+});
+
 test("a copier asks the user for a required billing code, unless a rule sets one", () => {
   const world = withCopier();
   assert.equal(terms(world)?.asksActivity, undefined);
