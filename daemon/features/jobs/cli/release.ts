@@ -31,7 +31,8 @@ export async function findJobToRelease(
   typed: string,
   printer: string,
 ): Promise<Answer<"GET /api/v1/jobs/{job}">> {
-  const find = (job: string) => client.call("GET /api/v1/jobs/{job}", { params: { job }, query: { printer } });
+  const find = (job: string) =>
+    client.call("GET /api/v1/jobs/{job}", { params: { job }, query: { printer } });
   const isNumber = /^\d+(@|$)/.test(typed);
   let job = await find(typed);
   while (isNumber && job.restJob !== undefined) job = await find(job.restJob);
