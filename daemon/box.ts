@@ -16,7 +16,9 @@ import { errorMessage } from "./domain/error-message.ts";
 import {
   abortRestore,
   completeRestore,
+  isOnTrial,
   listDeviceProblems,
+  prepareRaising,
   prepareRestore,
   type RestoreState,
   recordRestore,
@@ -76,7 +78,8 @@ export interface BoxOptions extends ListenFlags {
 
 export interface Box {
   /**
-   * Resolves when the box must exit: its disk failed during a commit, or the other boxes run a newer version.
+   * Resolves when the box must exit: its disk failed during a commit, or the other boxes run a version beside
+   * which it cannot work.
    */
   readonly failed: Promise<Error>;
   readonly ready: {
@@ -86,7 +89,7 @@ export interface Box {
     readonly ipp: string;
     readonly ipps?: string;
   };
-  /** Text for the machine's console while the box has no administrator. */
+  /** Text for the machine's console while the box has no administrator, or its data is not raised. */
   readonly notice?: string;
   /** Resolves when a restart was requested. The caller performs the restart. */
   readonly restartAsked: Promise<void>;
@@ -147,8 +150,9 @@ interface Outcome {
 async function startOnce(
   options: BoxOptions,
   before: RestartState | undefined,
-  { restored, undone }: Outcome,
+  outcome: Outcome,
 ): Promise<Box> {
+  const { restored, undone } = outcome;
   growInLargeSteps();
   const { clock = systemClock } = options.time ?? {};
   const money = { moved: () => true };
@@ -189,13 +193,17 @@ async function startOnce(
       shutdown,
       before,
     );
-    if (restored.is === "proving") await completeRestore(options.data);
-    log.info("ready", box.ready);
-    return box;
+    if (box !== "raised") {
+      if (restored.is === "proving") await completeRestore(options.data);
+      log.info("ready", box.ready);
+      return box;
+    }
   } catch (error) {
     await shutdown.run("could not start");
     throw toStartupFault(error);
   }
+  await shutdown.run("older data was raised");
+  return startOnce(options, before, outcome);
 }
 
 /** Restores a backup into the data directory of a stopped box. */
@@ -216,13 +224,14 @@ type StartParts = {
   readonly restored: RestoreState;
 };
 
+/** Returns "raised" if the start has only served to raise older data, and must be repeated. */
 async function build(
   options: BoxOptions,
   parts: StartParts,
   log: Log,
   shutdown: Shutdown,
   before?: RestartState,
-): Promise<Box> {
+): Promise<Box | "raised"> {
   const { settings, money, logFiles, restored } = parts;
   const { data, hashCost } = options;
   const { clock = systemClock, machine } = options.time ?? {};
@@ -232,6 +241,7 @@ async function build(
   const opened = await openCore({ ...parts, ...next.acts, ...tools, data });
   const { core: base, engine, access, ledger, failed, isClockRight } = opened;
   const { box, config, accounting, secrets } = base;
+  const raising = base.isDataOlder && (await prepareRaising({ ...base, ...next.acts, engine, isOnTrial }));
   followPlaceUsage(base);
   const keys = secrets.fingerprints;
   await waitForMissedErasures(engine, clock);
@@ -268,11 +278,12 @@ async function build(
   // The engine opens before the state's settings are read, so it lacks one that changed while the box was off.
   if (engine.clustered && config.cluster.waitSeconds !== waitSeconds) next.acts.restart();
   startSecretWithdrawal(core);
+  if (raising && (await raising.begin())) return "raised";
   if (restored.is === "proving") await recordRestore(accounting, restored.asked, log);
   return {
-    failed,
+    failed: raising ? Promise.race([failed, raising.failed]) : failed,
     ready: { box, ...addresses },
-    ...defined({ notice }),
+    ...defined({ notice: raising ? raising.notice : notice }),
     restartAsked: next.asked,
     get before() {
       return { ports: portsOf(addresses), settings: settings.startedWith, ...next.decided() };

@@ -129,6 +129,11 @@ export interface Core {
  */
 export interface StartupCore extends Core {
   readonly role: BoxRole;
+  /**
+   * Set if this start found data from before the previous release. Nothing may convert it yet, because the old
+   * version may come back. The box starts again once it is raised.
+   */
+  readonly isDataOlder: boolean;
   readonly accounting: BoxAccounting;
   readonly settings: BoxSettings;
   readonly sharedSettings: SharedSettings;

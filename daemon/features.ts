@@ -451,3 +451,4 @@ export {
 
 export { repeatErasuresAfterRestore } from "./features/privacy/index.ts";
 export { listDeviceProblems } from "./features/terminals/index.ts";
+export { isOnTrial, prepareRaising } from "./features/updates/index.ts";

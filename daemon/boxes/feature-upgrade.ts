@@ -9,6 +9,7 @@ import type { BoxId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import { previousRelease } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { checkStoreLevel } from "./box-id.ts";
 
@@ -33,31 +34,32 @@ interface UpgradeParts {
  * Creates the check that raises the cluster's feature level once every box supports it. Call the returned
  * function periodically.
  */
-export function createFeatureLevelCheck({
-  box,
-  accounting,
-  decides,
-  clock,
-  log,
-}: UpgradeParts): () => Promise<void> {
+export function createFeatureLevelCheck(parts: UpgradeParts): () => Promise<void> {
+  const { accounting, decides, clock } = parts;
   let since: number | undefined;
   return async () => {
     const { newest, late } = getUpgradeStatus(accounting.query({ name: "boxes" }));
-    if (!decides() || late.length > 0 || newest <= accounting.query({ name: "level" })) {
+    const level = accounting.query({ name: "level" });
+    // Older data has stricter conditions (`daemon/features/updates/older-data.ts`).
+    if (!decides() || late.length > 0 || newest <= level || level < previousRelease.level) {
       since = undefined;
       return;
     }
     since ??= clock.monotonic();
     if (clock.monotonic() - since < rollbackWindowMs) return;
-    const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
-    const firstBox = members.toSorted((a, b) => (a.joinedAt ?? 0) - (b.joinedAt ?? 0))[0]?.id ?? box;
-    const raised = await accounting.execute({
-      name: "raise-level",
-      firstBox,
-      by: { kind: "box", name: box },
-    });
-    if (!isRefusal(raised)) log.info("every box is upgraded: what is new begins", raised);
+    await raiseFeatureLevel(parts);
   };
+}
+
+export async function raiseFeatureLevel({
+  box,
+  accounting,
+  log,
+}: Pick<UpgradeParts, "box" | "accounting" | "log">): Promise<void> {
+  const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
+  const firstBox = members.toSorted((a, b) => (a.joinedAt ?? 0) - (b.joinedAt ?? 0))[0]?.id ?? box;
+  const raised = await accounting.execute({ name: "raise-level", firstBox, by: { kind: "box", name: box } });
+  if (!isRefusal(raised)) log.info("the feature level is raised", raised);
 }
 
 /**

@@ -35,12 +35,14 @@ import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
 import { recordSettings } from "#settings/recorded-settings.ts";
 import type * as decisions from "#state/decide/on-keys.ts";
-import { keys } from "#state/storage/keys.ts";
+import { isOlderData } from "#state/feature-levels.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import { createRecordReader } from "#state/storage/records.ts";
 import type { Secrecy } from "#state/storage/transaction-view.ts";
 import { createClockCheck, skewOf, todayOf } from "#upkeep/clock-check.ts";
 import { startLedgerMaintenance } from "#upkeep/maintenance.ts";
 import { guardMoney } from "./money-guard.ts";
+import { guardOlderData } from "./older-data-guard.ts";
 import { openMail } from "./open-mail.ts";
 import { openSharedSettings } from "./open-settings.ts";
 import { openOutgoing } from "./outgoing.ts";
@@ -86,10 +88,12 @@ export async function openCore(parts: CoreParts) {
     now: clock.now,
   });
   const secrets = await unlockSecrets(parts, inUse);
+  const meta = (): Meta | undefined => createRecordReader(engine.replica).get(keys.meta);
+  const isDataOlder = isOlderData(meta());
   const execute: Accounting["execute"] = (command) => accounting.execute(command);
   const sharedSettings = await openSharedSettings({ ...parts, engine, box, secrets, execute });
   const { currency } = config;
-  assertSameCurrency(createRecordReader(engine.replica).get(keys.meta), currency, money.moved());
+  assertSameCurrency(meta(), currency, money.moved());
   // No command is decided before the other boxes could contradict this one's clock.
   await engine.clustered?.neighbours.asked;
   const otherClocks = followOtherClocks(engine, clock);
@@ -99,7 +103,7 @@ export async function openCore(parts: CoreParts) {
   const securityEvents = createSecurityEvents({ log: parts.securityLog, clock });
   shutdown.add("security events", securityEvents.flush);
   const recordSecurityEvent = securityEvents.record;
-  const base = { data, box, config, clock, random, log, recordSecurityEvent, shutdown };
+  const base = { data, isDataOlder, box, config, clock, random, log, recordSecurityEvent, shutdown };
   const { accounting, access, ...upkeep } = await openLedger(engine, {
     ...base,
     texts,
@@ -182,6 +186,7 @@ interface LedgerParts extends OpenedLedger, Pick<CoreParts, "decideOnKeys" | "ne
   readonly isClockRight: () => boolean;
   readonly time: ClockWatch;
   readonly data: string;
+  readonly isDataOlder: boolean;
   readonly failed: (error: Error) => void;
   readonly box: BoxId;
   readonly config: Config;
@@ -255,13 +260,14 @@ async function openAccounting(
   const today = (): number => todayOf(parts);
   const access = await openEngineAccess({ ...parts, engine, propose, decide, today });
   const { store } = engine;
+  const guarded = guardMoney(access, parts.isDamaged);
   const accounting: BoxAccounting = new BoxAccounting({
     box,
     replica: access.replica,
     booked: engine.replica,
     now: clock.now,
     today,
-    propose: guardMoney(access, parts.isDamaged),
+    propose: parts.isDataOlder ? guardOlderData(guarded, () => engine.replica.revision) : guarded,
     decide: (command, read, token) =>
       decide(command, read, { at: clock.now(), order: 0, box, ...(token && { session: tokenHash(token) }) }),
     isBoxSilent: (other) => engine.clustered?.neighbours.of(other)?.silent === true,

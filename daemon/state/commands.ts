@@ -18,6 +18,10 @@ export const offlineRuleOf = (name: CommandName): OfflineRule => findCommandEntr
 /** Says whether a command only signs a browser in or out, or counts failed attempts. */
 export const isSignInCommand = (name: CommandName): boolean => offlineRuleOf(name) === "journal-sign-in";
 
+/** Says whether a command is needed to get older data raised. All others wait until then. */
+export const runsOnOlderData = (name: CommandName): boolean =>
+  name === "raise-level" || name === "report-box" || name === "recover-cluster";
+
 /** Says whether a command takes, gives or moves money by itself, unlike a print. */
 export const movesMoney = (name: CommandName): boolean =>
   name === "begin-payment" || typeof findCommandEntry(name)?.repeat === "function";

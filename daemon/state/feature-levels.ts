@@ -9,6 +9,13 @@ import { keys, type Meta } from "./storage/keys.ts";
  */
 export const ownFeatureLevel = 6;
 
+/** The only release beside which this one works. */
+export const previousRelease = { version: "0.5.0", level: 5 } as const;
+
+/** Says whether data has yet to be raised to the previous release's level, before anything is decided on it. */
+export const isOlderData = (meta: Pick<Meta, "level"> | undefined): boolean =>
+  featureLevelOf(meta) < previousRelease.level;
+
 /**
  * The one switch. Whatever this release adds to the shared data, and a box of the previous release would not
  * understand or maintain, is written only once this is true. The next release deletes every use.
@@ -347,8 +354,9 @@ export const leaseAccountsFrom = 4;
 /** What grows with the site is stored in tables (`daemon/state/storage/tables.ts`). */
 export const tablesFrom = 3;
 
-/** Returns the feature level that every box supports. Fields of a higher level must not be written yet. */
-export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number => meta?.level ?? 1;
+/** Returns the level of the data. An empty store begins at this release's, and the first release wrote none. */
+export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number =>
+  meta ? (meta.level ?? 1) : ownFeatureLevel;
 
 export const hasLevel = (state: { get(key: typeof keys.meta): Meta | undefined }, level: number): boolean =>
   featureLevelOf(state.get(keys.meta)) >= level;

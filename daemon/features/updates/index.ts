@@ -15,10 +15,12 @@ import { checkOtherVoters, serveSteadiness } from "./voter-check.ts";
 
 export type { SelfTestState } from "./boot-health-check.ts";
 export { handlers } from "./handlers.ts";
+export { prepareRaising } from "./older-data.ts";
 export { findCulprit } from "./rollout-progress.ts";
 export { readOfferedRelease } from "./server-updates.ts";
 export type { UpdatesService } from "./service.ts";
 export { startTrialSelfTest } from "./trial-self-test.ts";
+export { isOnTrial } from "./updates.ts";
 export { toUpdateStateView } from "./views.ts";
 
 const stepIntervalMs = 3_000;

@@ -17,6 +17,7 @@ import {
   type UpdateRequest,
   type UpdateState,
   updateRequestFile,
+  updateStateFile,
 } from "./updater-requests.ts";
 
 export interface Updates {
@@ -64,6 +65,15 @@ export interface UpdateParts {
   readonly innerDisks?: Updates["innerDisks"];
 }
 
+async function readUpdateState(file: string): Promise<UpdateState | undefined> {
+  const text = await readFile(file, "utf8").catch(() => undefined);
+  return text === undefined ? undefined : (JSON.parse(text) as UpdateState);
+}
+
+/** Says whether this machine runs a new system that the updater has not confirmed yet. */
+export const isOnTrial = async (): Promise<boolean> =>
+  (await readUpdateState(updateStateFile))?.state === "trying";
+
 export function openUpdates(parts: UpdateParts): Installer {
   const {
     directory,
@@ -71,7 +81,7 @@ export function openUpdates(parts: UpdateParts): Installer {
     architecture,
     checkVoters,
     system = "/usr/lib/quoin-system",
-    stateFile = "/var/lib/quoin-system/update.json",
+    stateFile = updateStateFile,
   } = parts;
   let isReceiving = false;
   let isOrdering = false;
@@ -79,10 +89,7 @@ export function openUpdates(parts: UpdateParts): Installer {
     directory === undefined
       ? undefined
       : (JSON.parse(await readFile(join(system, "release.json"), "utf8")) as Release);
-  const state = async (): Promise<UpdateState | undefined> => {
-    const text = await readFile(stateFile, "utf8").catch(() => undefined);
-    return text === undefined ? undefined : (JSON.parse(text) as UpdateState);
-  };
+  const state = (): Promise<UpdateState | undefined> => readUpdateState(stateFile);
   const check: Installer["check"] = async (file) =>
     checkUpdateFile(file, directory === undefined ? undefined : await readKeys(join(system, "update-keys")));
 

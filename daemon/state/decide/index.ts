@@ -4,8 +4,8 @@
 import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/access/safeguards.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
-import { featureLevelOf, isEveryBoxUpdated, ownFeatureLevel } from "../feature-levels.ts";
+import { type Command, type CommandName, isSignInCommand, type Outcome, runsOnOlderData } from "../commands.ts";
+import { featureLevelOf, isEveryBoxUpdated, isOlderData, ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../storage/keys.ts";
 import type { View } from "../storage/transaction-view.ts";
 import { recordAccountControl } from "./access/account-control.ts";
@@ -36,8 +36,9 @@ export function decide<N extends CommandName>(command: Command<N>, view: View): 
   if (isRemoved(view) && !isLocalOnly) return refuse("box-removed");
   // Every command reads the cluster's feature level. If the level is raised meanwhile, the transaction fails,
   // so older code cannot commit a decision afterwards.
-  const level = featureLevelOf(view.get(keys.meta));
-  if (level > ownFeatureLevel) return refuse("box-outdated");
+  const meta = view.get(keys.meta);
+  if (featureLevelOf(meta) > ownFeatureLevel) return refuse("box-outdated");
+  if (isOlderData(meta) && !runsOnOlderData(name) && !view.stamp.preview) return refuse("upgrade-under-way");
   const entry = findCommandEntry(name);
   if (!entry || (entry.isNew && !isEveryBoxUpdated(view))) return refuse("upgrade-under-way");
   // The safeguards are no part of what is asked, so they must not reach a record or a repeat's fingerprint.

@@ -17,14 +17,7 @@ import type { Money } from "#domain/money/money.ts";
 import { maxSiteBoxes } from "#domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
-import {
-  featureLevelOf,
-  hasLevel,
-  invitedBoxesFrom,
-  lastingSlipCodesFrom,
-  listedSecretsFrom,
-  sharedUuidsFrom,
-} from "#state/feature-levels.ts";
+import { featureLevelOf } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import {
@@ -49,7 +42,7 @@ import { describeReturn, readmitBox } from "./box-returns.ts";
 import { isObserverBox } from "./observers.ts";
 import { recordExposure } from "./secret-withdrawal.ts";
 import { handOverSettings } from "./settings.ts";
-import { putBox } from "./upgrades.ts";
+import { putBox, raiseLevel } from "./upgrades.ts";
 
 export interface ClusterCommands {
   /**
@@ -128,7 +121,10 @@ export interface ClusterCommands {
   };
   /** Stops upgrades from waiting for a box. Refused if the box has reported within the last 30 days. */
   "pass-over-box": { input: { box: BoxId }; answer: Done };
-  /** Raises the feature level if every box supports it, and returns the new level. `firstBox` is the oldest member. */
+  /**
+   * Raises the feature level, and returns the new one: older data to that of the previous release, and otherwise to
+   * the level that every box supports. `firstBox` is the oldest member.
+   */
   "raise-level": { input: { firstBox?: BoxId }; answer: { level: number } };
 }
 
@@ -173,7 +169,6 @@ const maxKeysLength = 2_000;
 
 function addJoinToken(command: Command<"add-join-token">, view: View): Done | Refusal {
   const { hash, replaces, invited } = command;
-  if (invited && !hasLevel(view, invitedBoxesFrom)) return refuse("upgrade-under-way");
   if (invited && (!isName(invited.name) || (invited.place ?? "").length > maxNameLength))
     return badInput("name", "name");
   const former = replaces === undefined ? undefined : view.get(keys.box(replaces));
@@ -459,24 +454,6 @@ function passOverBox(command: Command<"pass-over-box">, view: View): Done | Refu
   putBox(view, { ...box, passedOver: { at: view.at } });
   appendAuditRow(view, command, "box passed over", box.name);
   return done;
-}
-
-/** The level is never lowered, because older code would not maintain the data that newer code wrote. */
-export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: View): { level: number } {
-  const meta = view.get(keys.meta);
-  const currentLevel = featureLevelOf(meta);
-  const commonLevel = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
-  if (!meta || !Number.isFinite(commonLevel) || commonLevel <= currentLevel) return { level: currentLevel };
-  const reaches = (level: number): boolean => currentLevel < level && commonLevel >= level;
-  view.put(keys.meta, {
-    ...meta,
-    level: commonLevel,
-    ...(reaches(listedSecretsFrom) && { isWithdrawalDue: true }),
-    ...(reaches(lastingSlipCodesFrom) && { lastingCodesSince: view.at }),
-    ...(reaches(sharedUuidsFrom) && { sharedUuids: { box: command.firstBox ?? view.box, since: view.at } }),
-  });
-  appendAuditRow(view, command, "level raised", `${commonLevel}`);
-  return { level: commonLevel };
 }
 
 function markRemoved(

@@ -7,7 +7,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { raiseLevel, takePost } from "./cluster.ts";
+import { takePost } from "./cluster.ts";
 import { putBox } from "./upgrades.ts";
 
 export interface SystemCommands {
@@ -57,11 +57,8 @@ function initBox(command: Command<"init-box">, view: View): Done {
   const own = { ...before, id: command.box, name: command.boxName, level: ownFeatureLevel };
   if (before?.level !== ownFeatureLevel || before.name !== command.boxName) putBox(view, own);
   const former = own.replaces && view.get(keys.box(own.replaces));
-  if (former?.awaited) {
-    // This box has restored the backup that `former` made. Older feature levels cannot hand a post over.
-    raiseLevel({ ...command, firstBox: former.id }, view);
-    putBox(view, { ...own, ...takePost(command, view, former) });
-  }
+  // This box has restored the backup that `former` made.
+  if (former?.awaited) putBox(view, { ...own, ...takePost(command, view, former) });
   if (!before) view.put(keys.epoch(command.box), { epoch: 1 });
   return done;
 }

@@ -2,8 +2,12 @@
 
 import { type BoxRecord, blockingLevelOf } from "#domain/boxes/box.ts";
 import { withOwnName } from "#domain/boxes/box-names.ts";
-import { keys } from "#state/storage/keys.ts";
+import type { BoxId } from "#domain/ids.ts";
+import { featureLevelOf, isOlderData, previousRelease } from "#state/feature-levels.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
+import type { CommandHeader } from "../command-table.ts";
+import { appendAuditRow } from "../reports/audit.ts";
 
 /**
  * Every change of a box's record must pass here, where the boxes at each feature level are counted. The
@@ -21,3 +25,27 @@ export function putBox(view: View, after: BoxRecord): void {
   }
   view.put(keys.box(after.id), withOwnName(after));
 }
+
+/** The level is never lowered, because older code would not maintain the data that newer code wrote. */
+export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: View): { level: number } {
+  const meta = view.get(keys.meta);
+  const isOlder = isOlderData(meta);
+  const level = isOlder
+    ? previousRelease.level
+    : Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
+  if (!meta || !Number.isFinite(level) || level <= featureLevelOf(meta)) return { level: featureLevelOf(meta) };
+  view.put(keys.meta, {
+    ...meta,
+    level,
+    ...(isOlder && describeStartOfLevel5(command.firstBox ?? view.box, view.at)),
+  });
+  appendAuditRow(view, command, "level raised", `${level}`);
+  return { level };
+}
+
+/** What data of the first four releases lacks. Their other records are read as they are. */
+const describeStartOfLevel5 = (firstBox: BoxId, now: number): Partial<Meta> => ({
+  isWithdrawalDue: true,
+  lastingCodesSince: now,
+  sharedUuids: { box: firstBox, since: now },
+});
