@@ -13,6 +13,8 @@ export const guardOlderData =
   async (command, sessionToken) => {
     if (runsOnOlderData(command.name)) return propose(command, sessionToken);
     if (offlineRuleOf(command.name).startsWith("journal"))
-      throw new Fault("store-unavailable", "the data of an older version is not raised yet", { retry: "later" });
+      throw new Fault("store-unavailable", "the data of an older version is not raised yet", {
+        retry: "later",
+      });
     return { outcome: refuse("upgrade-under-way"), revision: revision() };
   };

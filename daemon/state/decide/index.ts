@@ -4,7 +4,13 @@
 import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "#domain/access/safeguards.ts";
 import type { CommandId } from "#domain/ids.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { type Command, type CommandName, isSignInCommand, type Outcome, runsOnOlderData } from "../commands.ts";
+import {
+  type Command,
+  type CommandName,
+  isSignInCommand,
+  type Outcome,
+  runsOnOlderData,
+} from "../commands.ts";
 import { featureLevelOf, isEveryBoxUpdated, isOlderData, ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../storage/keys.ts";
 import type { View } from "../storage/transaction-view.ts";

@@ -1,19 +1,13 @@
 // Builds the version that an upgrade goes to, as a separate checkout: the working tree, or a simulated version
-// with the next higher feature level, which adds a command and a field that the working tree does not know.
+// with the next higher feature level. Both get one more command, which must wait until every box is updated.
 import about from "#package.json" with { type: "json" };
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { removeDirectory, startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { type Checkout, createPatchedCheckout, type Replacement } from "../checkout.ts";
-import { printerName } from "../workload.ts";
 
 export interface NextVersion extends Checkout {
   readonly version: string;
   readonly level: number;
-  /** Something that only this version can store: the PUT that sets it, and where a GET then finds it. */
-  readonly novelty: {
-    readonly put: { readonly path: string; readonly body: object };
-    readonly get: { readonly path: string; readonly field: string; readonly value: string | boolean };
-  };
 }
 
 const next = { version: "99.0.0", level: ownFeatureLevel + 1 } as const;
@@ -27,14 +21,17 @@ const shortRollbackWindow: readonly Replacement[] = [
   ["daemon/boxes/engine-start.ts", 'upkeepIntervalMs,\n    "look whether', '1_000,\n    "look whether'],
 ];
 
-/** The edits that turn this version into the next one. */
-export const nextVersionChanges: readonly Replacement[] = [
+const higherVersion: readonly Replacement[] = [
   ["package.json", '"version": "', `"version": "${next.version}", "former": "`],
   [
     "daemon/state/feature-levels.ts",
     `ownFeatureLevel = ${ownFeatureLevel};`,
     `ownFeatureLevel = ${next.level};`,
   ],
+];
+
+/** Adds a command that gives a printer a place, with its routes. */
+const newCommand: readonly Replacement[] = [
   [
     "daemon/state/decide/printers/printers.ts",
     "export interface PrinterCommands {",
@@ -75,31 +72,25 @@ export const nextVersionChanges: readonly Replacement[] = [
     ({ place: (accounting.query({ name: "printer", printer: params.printer }) as { place?: string } | undefined)?.place ?? "" }),
   "GET /api/v1/cluster": `,
   ],
+];
+
+/** The edits that turn this version into the next one. */
+export const nextVersionChanges: readonly Replacement[] = [
+  ...higherVersion,
+  ...newCommand,
   ...shortRollbackWindow,
 ];
 
-export async function createNextVersion(): Promise<NextVersion> {
-  const [path, place] = [`places/${printerName}`, "by the stairs"];
-  const novelty = { put: { path, body: { place } }, get: { path, field: "place", value: place } };
-  return { ...next, novelty, ...(await createWarmCheckout(nextVersionChanges)) };
-}
+export const createNextVersion = async (): Promise<NextVersion> => ({
+  ...next,
+  ...(await createWarmCheckout(nextVersionChanges)),
+});
 
-export async function copyWorkingTree(): Promise<NextVersion> {
-  const named = [{ name: "Site", ranges: ["127.0.0.0/16", "::1"], allows: "console", logins: true }];
-  const novelty = {
-    put: {
-      path: "establishment",
-      body: { networks: { named, elsewhere: "console", loginsElsewhere: false } },
-    },
-    get: { path: "establishment/networks", field: "loginsElsewhere", value: false },
-  };
-  return {
-    version: about.version,
-    level: ownFeatureLevel,
-    novelty,
-    ...(await createWarmCheckout(shortRollbackWindow)),
-  };
-}
+export const copyWorkingTree = async (): Promise<NextVersion> => ({
+  version: about.version,
+  level: ownFeatureLevel,
+  ...(await createWarmCheckout([...newCommand, ...shortRollbackWindow])),
+});
 
 async function createWarmCheckout(changes: readonly Replacement[]): Promise<Checkout> {
   const checkout = await createPatchedCheckout(changes);

@@ -75,7 +75,7 @@ export async function runRollingUpgrade({
     }
     await until(async () => (await site.view(0))?.level === next.level, "what is new begins");
     say(`level ${next.level} is in force`);
-    wrong.push(...(await checkNewFeatures(site, next)));
+    wrong.push(...(await checkNewFeatures(site)));
     // Documents that arrived at the former level are now printed at the new one.
     await systemClock.sleep(afterwardsMs);
   } finally {

@@ -1,10 +1,12 @@
 // Checks what every box shows during a rolling upgrade: which boxes are not upgraded yet, the new features
 // once all are, and that a downgrade is then impossible. Each check returns the problems that it found.
 import { type Site, until } from "../site.ts";
+import { printerName } from "../workload.ts";
 import type { NextVersion } from "./next-version.ts";
 
-const setNovelty = (site: Site, i: number, { put: { path, body } }: NextVersion["novelty"]) =>
-  site.sendRequest(i, "PUT", path, { body });
+const [path, place] = [`places/${printerName}`, "by the stairs"];
+
+const sendNewCommand = (site: Site, i: number) => site.sendRequest(i, "PUT", path, { body: { place } });
 
 /**
  * Checks that, while versions are mixed, new features are refused and the boxes that still need the upgrade
@@ -13,10 +15,10 @@ const setNovelty = (site: Site, i: number, { put: { path, body } }: NextVersion[
 export async function checkMixedVersions(
   site: Site,
   upgraded: number,
-  { version, novelty }: NextVersion,
+  { version }: NextVersion,
 ): Promise<string[]> {
   const wrong: string[] = [];
-  const { outcome, code } = await setNovelty(site, upgraded, novelty);
+  const { outcome, code } = await sendNewCommand(site, upgraded);
   if (code !== "upgrade-under-way")
     wrong.push(`a new command should be refused while old boxes are there; it was ${outcome} (${code})`);
   for (const [i, { name }] of site.stations.entries()) {
@@ -38,13 +40,12 @@ export async function checkMixedVersions(
  * Checks that the command added by the next version succeeds, and that every box shows the field that it
  * sets.
  */
-export async function checkNewFeatures(site: Site, { novelty }: NextVersion): Promise<string[]> {
-  const { outcome, code } = await setNovelty(site, 1, novelty);
+export async function checkNewFeatures(site: Site): Promise<string[]> {
+  const { outcome, code } = await sendNewCommand(site, 1);
   if (outcome !== "done") return [`a new command should be done once all can; it was ${outcome} (${code})`];
-  const { path, field, value } = novelty.get;
   const read = site.stations.map((_, i) =>
     until(
-      async () => (await site.sendRequest(i, "GET", path)).body?.[field] === value,
+      async () => (await site.sendRequest(i, "GET", path)).body?.["place"] === place,
       "the new field is there",
     ),
   );

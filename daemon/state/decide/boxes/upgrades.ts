@@ -33,7 +33,8 @@ export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: 
   const level = isOlder
     ? previousRelease.level
     : Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
-  if (!meta || !Number.isFinite(level) || level <= featureLevelOf(meta)) return { level: featureLevelOf(meta) };
+  if (!meta || !Number.isFinite(level) || level <= featureLevelOf(meta))
+    return { level: featureLevelOf(meta) };
   view.put(keys.meta, {
     ...meta,
     level,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { sharedUuidsFrom } from "#state/feature-levels.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { clusterQueries } from "#state/queries/boxes/cluster.ts";
 import { keys } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
@@ -14,7 +14,7 @@ const [library, attic] = ["box-2", "box-3"] as BoxId[] as [BoxId, BoxId];
 function join(world: World, id: BoxId): void {
   world.must({ name: "add-join-token", by, hash: id });
   const who = { box: id, boxName: id, fingerprint: id, serial: id, addresses: [], version: "1" };
-  world.must({ name: "join-box", by, hash: id, ...who, level: sharedUuidsFrom });
+  world.must({ name: "join-box", by, hash: id, ...who, level: ownFeatureLevel });
 }
 
 function createTwoBoxes(): World {
@@ -41,7 +41,7 @@ test("at a new site every box gives the first box's UUIDs, also to personal addr
 
 test("an upgrade changes the UUID of no personal address, and the first box's UUIDs outlast it", () => {
   const world = createTwoBoxes();
-  world.apply(new Map([[keys.meta, { level: sharedUuidsFrom - 1, incarnation: "i", currency: "EUR" }]]));
+  world.apply(new Map([[keys.meta, { level: 4, incarnation: "i", currency: "EUR" }]]));
   addAddress(world, "old");
   assert.deepEqual([uuidBoxAt(world, box), uuidBoxAt(world, library)], [box, library]);
 
@@ -61,7 +61,7 @@ test("an upgrade changes the UUID of no personal address, and the first box's UU
 
 test("a box that restores an upgraded site's backup gives old personal addresses the first box's UUIDs", () => {
   const world = createTwoBoxes();
-  world.apply(new Map([[keys.meta, { level: sharedUuidsFrom - 1, incarnation: "i", currency: "EUR" }]]));
+  world.apply(new Map([[keys.meta, { level: 4, incarnation: "i", currency: "EUR" }]]));
   addAddress(world, "old");
   world.now += 1000;
   world.must({ name: "raise-level", by, firstBox: box });

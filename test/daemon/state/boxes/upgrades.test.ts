@@ -7,7 +7,7 @@ import { boxOutOfUseMs, getUpgradeStatus } from "#domain/boxes/box.ts";
 import type { BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Command, Outcome } from "#state/commands.ts";
-import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { ownFeatureLevel, previousRelease } from "#state/feature-levels.ts";
 import type { Meta } from "#state/storage/keys.ts";
 import { box, World } from "../world.ts";
 
@@ -83,18 +83,31 @@ test("a box whose software is too old for the features enabled in its cluster ex
   assert.equal(world.revision, before);
 });
 
-test("a command that is unknown, or not yet supported by every box, is refused as `upgrade-under-way` and writes nothing", () => {
+test("a command that is unknown is refused as `upgrade-under-way` and writes nothing", () => {
   const world = createThreeBoxes();
   const before = world.revision;
   for (const name of ["print-on-the-moon", "toString", "__proto__"])
     assert.deepEqual(world.execute({ name, by } as unknown as Command), { refused: "upgrade-under-way" });
-  world.records.set("/q/meta", { value: { ...(world.get("/q/meta") as Meta), level: 0 }, revision: before });
-  assert.deepEqual(
-    world.execute({ name: "add-join-token", by, hash: "x" }),
-    { refused: "upgrade-under-way" },
-    "one of a later level",
-  );
   assert.equal(world.revision, before);
+});
+
+test("older data takes no command until it is raised, and is raised only to the previous release's level", () => {
+  const world = createThreeBoxes();
+  world.apply(new Map([["/q/meta", { level: 3, incarnation: "i", currency: "EUR" }]]));
+  const addToken = (): Outcome => world.execute({ name: "add-join-token", by, hash: "x" });
+  const before = world.revision;
+  assert.deepEqual([addToken(), world.revision], [{ refused: "upgrade-under-way" }, before]);
+  assert.deepEqual(raise(world), { level: previousRelease.level });
+  assert.partialDeepStrictEqual(world.get("/q/meta"), {
+    isWithdrawalDue: true,
+    lastingCodesSince: world.now,
+  });
+  assert.deepEqual(addToken(), { done: true });
+
+  const raisedAt = world.now;
+  world.now += 600_000;
+  assert.deepEqual(raise(world), { level: ownFeatureLevel });
+  assert.equal((world.get("/q/meta") as Meta).lastingCodesSince, raisedAt, "older data is raised once");
 });
 
 test("a box too old for the cluster can neither join nor report its status", () => {

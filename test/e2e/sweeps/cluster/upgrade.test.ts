@@ -29,6 +29,6 @@ test("a cluster whose boxes run two versions enables the new version's features 
     if (i === 1) assert.deepEqual(await checkMixedVersions(site, i, next), []);
   }
   await untilEqualInCluster("what is new begins", async () => (await site.view(1))?.level, next.level);
-  assert.deepEqual(await checkNewFeatures(site, next), []);
+  assert.deepEqual(await checkNewFeatures(site), []);
   assert.deepEqual(await checkNoDowngrade(site, next), []);
 });
