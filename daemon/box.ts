@@ -245,7 +245,7 @@ async function build(
   followPlaceUsage(base);
   const keys = secrets.fingerprints;
   await waitForMissedErasures(engine, clock);
-  await repeatErasuresAfterRestore(base);
+  if (!raising) await repeatErasuresAfterRestore(base);
   recordSettingChanges(engine, settings, { ...base, keys });
   await encryptSettingsAfterUpgrade(base);
   const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books: ledger.books });
@@ -274,12 +274,15 @@ async function build(
     moneyMoved: money.moved,
     isClockRight,
   });
-  await followSharedSettings(core, engine, next.acts.restart, money);
-  // The engine opens before the state's settings are read, so it lacks one that changed while the box was off.
-  if (engine.clustered && config.cluster.waitSeconds !== waitSeconds) next.acts.restart();
-  startSecretWithdrawal(core);
-  if (raising && (await raising.begin())) return "raised";
-  if (restored.is === "proving") await recordRestore(accounting, restored.asked, log);
+  if (raising) {
+    if (await raising.begin()) return "raised";
+  } else {
+    await followSharedSettings(core, engine, next.acts.restart, money);
+    // The engine opens before the state's settings are read, so it lacks one that changed while the box was off.
+    if (engine.clustered && config.cluster.waitSeconds !== waitSeconds) next.acts.restart();
+    startSecretWithdrawal(core);
+    if (restored.is === "proving") await recordRestore(accounting, restored.asked, log);
+  }
   return {
     failed: raising ? Promise.race([failed, raising.failed]) : failed,
     ready: { box, ...addresses },

@@ -1,3 +1,4 @@
+// Encrypts the secrets that an old release left readable in a box's settings file and in its other own files.
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
@@ -7,6 +8,7 @@ import type { BoxSettings } from "./layered-settings.ts";
 const checkEveryMs = 10_000;
 
 interface EncryptionCore {
+  readonly isDataOlder: boolean;
   readonly settings: BoxSettings;
   readonly clock: Clock;
   readonly log: Log;
@@ -21,6 +23,7 @@ export async function encryptSettingsAfterUpgrade(
   core: EncryptionCore,
   encryptOwnFiles?: () => Promise<unknown>,
 ): Promise<void> {
+  if (core.isDataOlder) return;
   let isSealed = false;
   const encryptIfDue = async (): Promise<void> => {
     if (isSealed) return;

@@ -91,7 +91,7 @@ export async function openCore(parts: CoreParts) {
   const meta = (): Meta | undefined => createRecordReader(engine.replica).get(keys.meta);
   const isDataOlder = isOlderData(meta());
   const execute: Accounting["execute"] = (command) => accounting.execute(command);
-  const sharedSettings = await openSharedSettings({ ...parts, engine, box, secrets, execute });
+  const sharedSettings = await openSharedSettings({ ...parts, isDataOlder, engine, box, secrets, execute });
   const { currency } = config;
   assertSameCurrency(meta(), currency, money.moved());
   // No command is decided before the other boxes could contradict this one's clock.
@@ -117,12 +117,8 @@ export async function openCore(parts: CoreParts) {
     newId,
     keys: secrets.fingerprints,
   });
-  await completeRestoredPost(engine, sharedSettings, {
-    ...base,
-    accounting,
-    newId,
-    keys: secrets.fingerprints,
-  });
+  const record = { ...base, accounting, newId, keys: secrets.fingerprints };
+  if (!isDataOlder) await completeRestoredPost(engine, sharedSettings, record);
   const reading = new LedgerReader(join(data, "books.sqlite"), clock);
   const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
   shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));

@@ -14,7 +14,8 @@ import { keys } from "#state/storage/keys.ts";
 import { createRecordReader } from "#state/storage/records.ts";
 import { recordPlaceZone } from "./place-zone.ts";
 
-interface SettingsParts extends Pick<StartupCore, "box" | "settings" | "secrets" | "clock" | "log"> {
+interface SettingsParts
+  extends Pick<StartupCore, "box" | "isDataOlder" | "settings" | "secrets" | "clock" | "log"> {
   readonly engine: Engine;
   readonly money: MoneyMovement;
   readonly execute: Accounting["execute"];
@@ -42,7 +43,7 @@ export async function openSharedSettings(parts: SettingsParts): Promise<SharedSe
     clustered.peers.serve("setting-secrets", async ({ node }) => ({
       body: listSecretsFor(shared.state, node as BoxId),
     }));
-  await shared.start();
+  if (!parts.isDataOlder) await shared.start();
   settings.shareThrough(shared);
   return shared;
 }

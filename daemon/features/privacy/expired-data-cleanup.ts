@@ -89,11 +89,12 @@ const rowsPerBatch = 200;
  * Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure.
  */
 export function startPrivacyUpkeep(
-  parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown },
+  parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown; readonly isDataOlder: boolean },
 ): ScheduledTask {
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
-  const task = runEvery(runIntervalMs, "delete personal data", () => upkeep.run(), { clock, log });
+  const run = () => (parts.isDataOlder ? undefined : upkeep.run());
+  const task = runEvery(runIntervalMs, "delete personal data", run, { clock, log });
   // Run at once when any box erases a user, so that each box deletes its own copies.
   const lastErasure = (): number => findLastErasure(parts);
   let known = lastErasure();

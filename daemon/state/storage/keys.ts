@@ -100,7 +100,7 @@ import type { TableName, TableRecords } from "./table-records.ts";
 export interface Meta {
   /**
    * Feature level that all boxes support (`daemon/state/feature-levels.ts`); a box with older code must not
-   * read or change this state. Never lowered. Defaults to 1.
+   * read or change this state. Never lowered. The first release wrote none.
    */
   readonly level?: number;
   readonly incarnation: string;

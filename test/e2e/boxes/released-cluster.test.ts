@@ -16,7 +16,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { loadFileKey } from "#runtime/crypto/file-key.ts";
 import { openSecrets } from "#runtime/crypto/secrets.ts";
 import { systemRandom } from "#runtime/random.ts";
-import { listedSecretsFrom } from "#state/feature-levels.ts";
+import { isOlderData } from "#state/feature-levels.ts";
 import { password } from "#test/daemon/http/api-fixture.ts";
 import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
 import { type ReleasedCluster, releasedConfig, timeOf } from "#test/released/released-data.ts";
@@ -45,7 +45,7 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
   }, async () => {
     await using today = await copyWorkingTree();
     const links = proxyLinks();
-    const isExposed = held.level < listedSecretsFrom;
+    const isExposed = isOlderData(held);
     await using site = await Site.start({
       boxes: 3,
       links,

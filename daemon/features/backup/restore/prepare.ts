@@ -14,7 +14,7 @@ import { TitleCipher } from "#runtime/crypto/title-cipher.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import { replaceFile, syncDirectory } from "#runtime/files.ts";
-import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "#state/feature-levels.ts";
+import { featureLevelOf, ownFeatureLevel } from "#state/feature-levels.ts";
 import type { Meta, OutboxRow } from "#state/storage/keys.ts";
 import { decryptBackup } from "../backup-encryption.ts";
 import { type BackupHead, isIdentityFile } from "../backup-file.ts";
@@ -90,11 +90,8 @@ export async function unpackBackup<Store extends RestoredStore>(
     await backup.begin();
     const names = await readIdentity(backup, parts.into);
     const { about } = backup;
-    const { lastAt: lastInState, waiting, level, ...state } = await readState(backup, parts);
-    const { lastAt: lastInLedger, ...books } = await readBooks(backup, parts, {
-      waiting,
-      salts: level >= saltedRowsFrom,
-    });
+    const { lastAt: lastInState, waiting, ...state } = await readState(backup, parts);
+    const { lastAt: lastInLedger, ...books } = await readBooks(backup, parts, waiting);
     await syncDirectory(join(parts.into, "store"));
     await syncDirectory(parts.into);
     const lastAt = Math.max(lastInState, lastInLedger);
@@ -167,7 +164,6 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
       ),
       outbox: new Set<string>(waiting.map(({ id }) => id)),
       waiting,
-      level: featureLevelOf(meta),
       lastAt: waiting.reduce((last, { at }) => Math.max(last, at), 0),
     };
   } finally {
@@ -219,23 +215,17 @@ function* recordsOf<T>({ projection }: RestoredStore, prefix: string): Generator
   for (const { value } of projection.scan(prefix)) yield JSON.parse(value) as T;
 }
 
-interface RestoredRows {
-  /**
-   * Ledger rows that were still waiting in the store's outbox, not yet written to the ledger, when the backup
-   * was made. They are written to the ledger now, because the restored store no longer knows the order in
-   * which they were committed.
-   */
-  readonly waiting: readonly OutboxRow[];
-  /** Whether to add salts to old rows that lack them, so that names can be erased from those too. */
-  readonly salts: boolean;
-}
-
+/**
+ * `waiting` are the ledger rows that were still in the store's outbox when the backup was made. They are written
+ * to the ledger now, because the restored store no longer knows the order in which they were committed.
+ */
 async function readBooks<Store extends RestoredStore>(
   backup: BackupReader,
   { into, incarnation }: PrepareParts<Store>,
-  { waiting, salts }: RestoredRows,
+  waiting: readonly OutboxRow[],
 ) {
-  const books = openBooks(join(into, "books.sqlite"), { salts });
+  // Old rows that lack a salt get one, so that names can be erased from those too.
+  const books = openBooks(join(into, "books.sqlite"), { salts: true });
   try {
     let lastAt = 0;
     let last: PreparedBackup["last"];
