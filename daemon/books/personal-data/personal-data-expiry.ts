@@ -24,14 +24,14 @@ export interface WordDeadlines {
 }
 
 /**
- * Returns the row without the personal data that is due, and with the same hash. With `mayHide`, what names an
- * erased person but cannot be deleted is hidden.
+ * Returns the row without the personal data that is due, and with the same hash. What names an erased person but
+ * cannot be deleted is hidden.
  */
-export function withoutDueData(row: KeptRow, deadlines: WordDeadlines, mayHide: boolean): KeptRow {
+export function withoutDueData(row: KeptRow, deadlines: WordDeadlines): KeptRow {
   const due = findFieldsDueForDeletion(row, deadlines);
   // A restore gives old rows a salt, after which some of their hidden fields can be deleted.
   const cleaned = withoutPersonalFields(row, [...due, ...(row.hidden ?? [])]);
-  return mayHide && due.length > 0 ? hideFields(cleaned, findErasedFields(row, deadlines.erased)) : cleaned;
+  return due.length > 0 ? hideFields(cleaned, findErasedFields(row, deadlines.erased)) : cleaned;
 }
 
 /** Returns the personal fields of a row that must be deleted now. */

@@ -221,9 +221,7 @@ export class PrivacyUpkeep {
     const { books, clock } = this.#parts;
     let changed = 0;
     for (let first = 1; first <= books.rows; first += rowsPerBatch) {
-      changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) =>
-        withoutDueData(row, due, true),
-      );
+      changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) => withoutDueData(row, due));
       await yieldToEventLoop();
     }
     for (let tries = 0; ; tries++) {

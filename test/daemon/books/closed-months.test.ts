@@ -16,7 +16,7 @@ import {
   letters,
   theatre,
 } from "../state/limits/budget-fixtures.ts";
-import { beforeUpgrade, print, refund } from "../state/limits/counted-jobs.ts";
+import { print, refund } from "../state/limits/counted-jobs.ts";
 import { operator } from "../state/school.ts";
 import { mustStore } from "../state/stored-world.ts";
 import type { World } from "../state/world.ts";
@@ -114,15 +114,11 @@ test("closing a month gives every budget a statement, whose amounts stay the sam
   ]);
 });
 
-test("accounting months are closed once, in order, and only when over and all boxes are upgraded", () => {
+test("accounting months are closed once, in order, and only when over", () => {
   const world = createBudgetSchool();
   const refused = (facts: Record<string, string>) => refuse("month-not-closable", facts);
   assert.deepEqual(close(world, "2026-01"), refused({ running: "2026-01" }));
   assert.deepEqual(close(world, "2016-01"), refused({ old: "2016-01" }));
-  assert.deepEqual(
-    beforeUpgrade(world, () => close(world, "2025-12")),
-    refuse("upgrade-under-way"),
-  );
   close(world, "2025-10");
   const count = world.rows.length;
   assert.deepEqual(close(world, "2025-10"), { done: true });

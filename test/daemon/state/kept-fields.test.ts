@@ -18,7 +18,7 @@ const kinds = Object.keys(samples) as CommandName[];
 const rareLives: readonly (readonly CommandName[])[] = [
   ["add-join-token", "join-box", "hand-over-post"],
   ["accept-job", "cancel-job"],
-  ["accept-job", "claim-job", "disown-job", "doubt-taught-name", "remove-taught-name"],
+  ["accept-job", "claim-job", "disown-job", "remove-taught-name"],
   ["close-till", "top-up", "take-back-top-up"],
   ["add-api-key", "take-over-api-key", "end-api-key"],
   ["claim-box", "set-recovery-code", "accept-stick-code", "recover-account"],

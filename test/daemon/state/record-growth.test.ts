@@ -9,7 +9,7 @@ import { mayBeLong } from "#state/storage/long-records.ts";
 import { isTablePage } from "#state/storage/table-records.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
-import { executeStored, setFeatureLevel } from "./stored-world.ts";
+import { executeStored } from "./stored-world.ts";
 import { box, World } from "./world.ts";
 
 /**
@@ -88,14 +88,18 @@ const listGrown = (small: ReadonlyMap<string, number>, large: ReadonlyMap<string
     .filter((kind) => !isTablePage(kind) && !mayBeLong(kind) && !mayBeLong(`${kind}/`));
 
 /** Measures the site after `small` repetitions of the sample commands, and again after `large` ones. */
-function furnish(small: number, large: number, level?: number): { world: World; grown: string[] } {
+function furnish(
+  small: number,
+  large: number,
+  plant?: (world: World, lives: number) => void,
+): { world: World; grown: string[] } {
   const life = recordOneLife();
   const world = new World();
   for (const command of life) executeStored(world, command);
-  if (level !== undefined) setFeatureLevel(world, level);
   const addLives = (from: number, to: number): Map<string, number> => {
     for (let n = from; n < to; n++)
       for (const command of renameAll(life.slice(1), `x${n + 10}`)) executeStored(world, command);
+    plant?.(world, to);
     return measureLargest(world);
   };
   return { world, grown: listGrown(addLives(1, small), addLives(small, large)) };
@@ -110,8 +114,9 @@ test("no stored record grows when the site becomes four times as large", () => {
   assert.ok(repeated.length >= 25, `only ${repeated.length} kinds of records were made in every life`);
 });
 
-test("in the storage format for older boxes, the records of rights, incidents and mails are detected as growing with the site", () => {
-  const { grown } = furnish(1, 4, 2);
-  for (const kind of ["/q/rights", "/q/grant-plans", "/q/incidents", "/q/received-mails"])
-    assert.ok(grown.includes(kind), `${kind} is not among ${grown.join(", ")}`);
+test("a planted record that grows with the site is detected", () => {
+  const { grown } = furnish(1, 2, (world, lives) =>
+    world.apply(new Map([["/q/planted", "x".repeat(100 * lives)]])),
+  );
+  assert.ok(grown.includes("/q/planted"), `only ${grown.join(", ")} grew`);
 });

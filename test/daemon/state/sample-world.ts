@@ -1,8 +1,20 @@
 // A state in which each sample command of `kept-fields-samples.ts` can succeed.
+
 import type { CommandId, JobId, OrderId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { Command } from "#state/commands.ts";
-import { by, debtor, firstOrder, j1, joinCommand, second, third, visitor } from "./kept-fields-fixtures.ts";
+import { keys } from "#state/storage/keys.ts";
+import {
+  by,
+  debtor,
+  firstOrder,
+  j1,
+  joinCommand,
+  nobody,
+  second,
+  third,
+  visitor,
+} from "./kept-fields-fixtures.ts";
 import { pushedGroup, samples } from "./kept-fields-samples.ts";
 import {
   acceptTestJob,
@@ -81,9 +93,12 @@ export function createSampleWorld(empty = new World()): World {
   world.must({ name: "set-rules", ...samples["set-rules"](world, 0) });
   for (const id of ["poster5", "poster6"]) acceptTestJob(world, jobOf(id, buildDocumentFacts(1)));
   world.must({ name: "request-print-approval", by, job: "poster6" as JobId, printer: hall, candidates: [] });
+  // Only earlier releases marked an address as shared.
+  const marked = { address: nobody.address, since: world.now, lastAt: world.now, shared: true };
   const overrun = { job: j1, printer: hall, counted: 9, reserved: 2, at: world.now };
   world.apply(
     new Map<string, unknown>([
+      [keys.noticedAddress(marked.address), marked],
       ["/q/table/overruns", { pages: 1, entries: 1, changes: 1 }],
       ["/q/page/overruns/0", { [`printer ${hall}`]: overrun }],
     ]),

@@ -4,7 +4,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import type { MailOrder } from "#domain/reports/mail-queue.ts";
 import type { Command, Outcome } from "#state/commands.ts";
 import { type DecisionOnKeys, decideOnKeys } from "#state/decide/on-keys.ts";
-import { keys, type Meta } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import { createRecordReader } from "#state/storage/records.ts";
 import { startRehearsal } from "#state/storage/rehearsal.ts";
@@ -53,9 +52,6 @@ export function readerOf(world: World): StateReader {
   });
   return { ...records, at: world.now, today: world.now } as StateReader;
 }
-
-export const setFeatureLevel = (world: World, level: number): void =>
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as Meta), level }]]));
 
 /** Lists the mails and push messages that wait for a box, in the order in which they were queued. */
 export const listMailOrders = (world: World): MailOrder[] =>

@@ -23,6 +23,13 @@ const judgingCopiesLate: Plant = (decide) => (command, read, stamp, past) => {
     : { ...decision, outcome: refuse("box-cut-off"), writes: new Map() };
 };
 
+/** A print that stops finds its order paid already, so nothing is charged for its pages. */
+const takingStoppedOrdersForPaid: Plant = (decide) => (command, read, stamp, past) => {
+  const isStopped = command.name === "settle" && command.evidence.final !== "completed";
+  const asPaid = misreading("settle", "/q/order/", (order) => ({ ...order, state: "printed" }));
+  return (isStopped ? asPaid(decide) : decide)(command, read, stamp, past);
+};
+
 export const moneyBugs = {
   "a refund turns the grant that paid into own money": {
     rule: "own-money",
@@ -202,7 +209,7 @@ export const moneyBugs = {
   },
   "an order that is canceled after a stop is free": {
     rule: "paper",
-    plant: misreading("settle", "/q/meta", (meta) => ({ ...meta, level: 3 })),
+    plant: takingStoppedOrdersForPaid,
   },
   "an order that is canceled while a cut-off box prints it is free": {
     rule: "paper",

@@ -29,7 +29,7 @@ function booksOf(rows: Iterable<Row>, salts = false): Books {
   return books;
 }
 
-function erase(books: Books, name = "Zoe Quartz", mayHide = true): number {
+function erase(books: Books, name = "Zoe Quartz"): number {
   const user = "zoe" as UserId;
   const marks = hashUserIdentifiers("salt", { user, logins: [], names: [name] });
   const deadlines = {
@@ -37,7 +37,7 @@ function erase(books: Books, name = "Zoe Quartz", mayHide = true): number {
     erased: new ErasedPeople([{ user, at: 9e12, marks }]),
     now: 0,
   };
-  const changed = books.file.deleteDue(1, books.rows, (row) => withoutDueData(row, deadlines, mayHide));
+  const changed = books.file.deleteDue(1, books.rows, (row) => withoutDueData(row, deadlines));
   books.file.emptyLog();
   return changed;
 }
@@ -93,10 +93,6 @@ for (const [fate, row] of [
     books.file.database.exec(`UPDATE row SET json = replace(json, '"title":""', '"title":"Forged"')`);
     assert.equal(books.verify().ok, false);
   });
-
-test("nothing is hidden while an older box could still open the ledger", () => {
-  assert.equal(erase(booksOf([closed]), "Zoe Quartz", false), 0);
-});
 
 test("no search finds a name in a row without a salt, and after a restore the name is deleted", () => {
   const ledger = new Ledger();

@@ -11,6 +11,7 @@ import { money } from "#domain/money/money.ts";
 import { chargeIdOf, orderOfCharge } from "#domain/money/refund-amount.ts";
 import { grossOf } from "#domain/money/vat.ts";
 import { hourMs } from "#domain/time-units.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
@@ -28,7 +29,7 @@ function upgrade(world = new World()): World {
     .split("\n");
   world.rows.length = 0;
   world.apply(new Map(lines.map((line) => JSON.parse(line))));
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 4 }]]));
+  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: ownFeatureLevel }]]));
   world.now = Date.UTC(2026, 0, 6);
   return world;
 }

@@ -47,15 +47,7 @@ function stageCopier({ box: { deps } }: Side): Trial {
 
 export const stagedTrials: Trials = {
   "DELETE /users/{login}/taught-names/{id}": ({ box, id: user, waiting: id }) => {
-    const name = {
-      id,
-      named: "ame",
-      address: "192.0.2.7",
-      at: box.world.now,
-      sessionSince: 0,
-      namesakes: 0,
-      holds: "always",
-    };
+    const name = { id, named: "ame", address: "192.0.2.7", at: box.world.now, holds: "always" };
     box.world.apply(new Map([[`/q/taught-names/${user}`, { user, names: [name] }]]));
     return { params: { id } };
   },

@@ -436,8 +436,6 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   ],
   "change-job": ["the box", { job: "j1" as JobId, ticket: plainTicket }],
   "remove-taught-name": ["the person", { ...person, taught: "j1" as JobId }],
-  "doubt-taught-name": ["the box", { ...person, taught: "j1" as JobId }],
-  "notice-shared-address": ["the box", { address: "192.0.2.9", jobs: [] }],
   "correct-shared-address": ["an administrator", { address: "192.0.2.9", shared: false }],
   "disown-job": ["the box", { job: "j1" as JobId, user: amelie }],
   "claim-job": ["the box", { job: "j1" as JobId, sender: jobOf("j1", buildDocumentFacts(1)).sender }],

@@ -17,7 +17,6 @@ import type { Command } from "#state/commands.ts";
 import { transactionLimits } from "#state/decide/store-limits.ts";
 import { auditedRecords } from "#state/fields/audited-records.ts";
 import type { sourceFields } from "#state/fields/people.ts";
-import { keys } from "#state/storage/keys.ts";
 import { answerQueries, partial } from "#test/fakes/partial.ts";
 import { createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
@@ -129,14 +128,6 @@ test("saving a printer unchanged shows no change, and removing it shows what was
   assert.deepEqual(removed?.changes?.at(-1), { field: "place", before: "Attic" });
 });
 
-test("while the cluster has boxes of level 4, a row holds only the fields that they know", () => {
-  const world = createSchool();
-  execute(world, setHall({}));
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 4 }]]));
-  const [row] = execute(world, setHall({ comment: "Call Zoe Quartz", pinNeeded: true }));
-  assert.deepEqual(row?.changes, [{ field: "pinNeeded", after: true }]);
-});
-
 test("a typed value is erased with the person that it names, and expires with the log, under the same hash", () => {
   const world = createSchool();
   const [, written] = execute(
@@ -148,11 +139,7 @@ test("a typed value is erased with the person that it names, and expires with th
   const user = "zoe" as UserId;
   const marks = hashUserIdentifiers("salt", { user, logins: ["zquartz"], names: [] });
   const clean = (erased: ErasedPeople, days: number) => {
-    const cleaned = withoutDueData(
-      row,
-      { retention: defaultRetention, erased, now: row.at + days * dayMs },
-      true,
-    );
+    const cleaned = withoutDueData(row, { retention: defaultRetention, erased, now: row.at + days * dayMs });
     assert.deepEqual(toHashedForm(cleaned), toHashedForm(row));
     return (cleaned as AuditRow).changes?.map(({ after }) => after);
   };

@@ -4,9 +4,8 @@ import { test } from "node:test";
 import type { Job } from "#domain/jobs/job.ts";
 import { keys, type QueueToken } from "#state/storage/keys.ts";
 import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, operator, pages } from "../school.ts";
-import { setFeatureLevel } from "../stored-world.ts";
 
-test("a personal address keeps the time of its first job once every box knows the field, and no job keeps its id", () => {
+test("a personal address keeps the time of its first job, and no job keeps its id", () => {
   const world = createSchool();
   for (const hash of ["phone", "laptop"])
     world.must({ name: "add-queue-token", by: operator, user: amelie, hash, queue: pages });
@@ -19,9 +18,6 @@ test("a personal address keeps the time of its first job once every box knows th
     });
     assert.deepEqual((world.get(keys.job(job.id)) as Job).sender, job.sender);
   };
-  setFeatureLevel(world, 4);
-  send(1, "phone");
-  setFeatureLevel(world, 5);
   send(2, "phone");
   send(3, "phone");
   send(4, "withdrawn");

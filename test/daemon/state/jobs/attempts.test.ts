@@ -5,7 +5,6 @@ import type { JobId, PrinterName } from "#domain/ids.ts";
 import type { AttemptRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { refuse } from "#domain/refusal.ts";
-import type { Meta } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,
@@ -138,22 +137,6 @@ test("automatic retries at an unreachable printer are logged once", () => {
     world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence });
   }
   assert.equal(attempts(world).length, 1);
-});
-
-test("failed print attempts are not logged while the cluster has a box too old to support that", () => {
-  const world = acceptTestJob(createSchool(money(0)));
-  const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
-  world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });
-  assert.deepEqual(world.execute(refused), refuse("upgrade-under-way"));
-  world.must({
-    name: "tell-refusal",
-    by: byBox,
-    user: amelie,
-    title: "Essay",
-    refusal: refuse("queue-closed", { name: pages }),
-  });
-  world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "a double" });
-  assert.deepEqual([attempts(world), world.get(`/q/message/${amelie}`)], [[], undefined]);
 });
 
 test("a user whose job an administrator deletes is told why, regardless of their preferences", () => {

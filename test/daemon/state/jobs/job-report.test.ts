@@ -1,6 +1,5 @@
 // Tests the extra details that a job's ledger row carries for use in reports. They describe the moment when
-// the job ended. They are written only once the cluster has reached feature level 2 (the version of the
-// features that all its boxes support).
+// the job ended.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, PriceName, PrinterName } from "#domain/ids.ts";
@@ -8,7 +7,6 @@ import type { DocumentFacts } from "#domain/jobs/document.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import type { Meta } from "#state/storage/keys.ts";
 import {
   acceptTestJob,
   amelie,
@@ -64,14 +62,6 @@ test("a job's ledger row holds its owner's department and groups, format, submis
     sides,
     twoSided: 2,
   });
-});
-
-test("ledger rows get no reporting fields or hash salt while the cluster has an older box", () => {
-  const world = createSchool();
-  const meta = world.get("/q/meta") as Meta;
-  world.records.set("/q/meta", { value: { ...meta, level: 1 }, revision: 1 });
-  const row = rowOf(world, 5);
-  assert.ok(row && !("report" in row) && !("salt" in row));
 });
 
 test("a job's ledger row records a rule's savings for the pages actually printed", () => {

@@ -101,15 +101,10 @@ test("the unprinted part of a stopped job keeps its PIN and confidentiality, and
   assert.deepEqual([...world.scan("/q/resolve/")], []);
 });
 
-test("a job is not offered for resuming if it was canceled at a working printer, or a box is outdated", () => {
+test("a job is not offered for resuming if it was canceled at a working printer", () => {
   const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
-  const old = createHall();
-  old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
-  for (const [world, evidence] of [
-    [createHall(), stopped],
-    [createHall(), { ...stopped, final: "unknown" }],
-    [old, jamAfter(2)],
-  ] as const) {
+  for (const evidence of [stopped, { ...stopped, final: "unknown" }] as const) {
+    const world = createHall();
     assert.equal(printNew(world, {}, evidence).impressions, 2);
     assert.equal(restOf(world), undefined);
   }
@@ -135,13 +130,6 @@ test("if the end of a print is unknown, its owner keeps the rest, is told, and c
     const ticket = chooseResumePoint(restOf(world) as Job, { page: 4 }) as Ticket;
     assert.equal(world.must({ ...reserve(restId), ticket }).quote.impressions, 2);
   }
-});
-
-test("beside an older box, a print without a count leaves its rest but no message that this box would misread", () => {
-  const world = createHall();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 4 }]]));
-  printNew(world, {}, { source: "quote", final: "unknown", sent: true });
-  assert.deepEqual([restOf(world)?.id, world.get(keys.messages(amelie))], [restId, undefined]);
 });
 
 test("the message about a stopped print says whether its unprinted pages were kept for later", () => {

@@ -15,7 +15,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
 import { keys } from "#state/storage/keys.ts";
-import { beforeUpgrade } from "../limits/counted-jobs.ts";
 import {
   acceptTestJob,
   amelie,
@@ -152,7 +151,17 @@ for (const who of ["owner", "print room"])
 test("an order that jammed before the upgrade cannot be canceled by its owner, and is charged whole with VAT", () => {
   const world = createWithOrder();
   setVatRate(world, 200);
-  beforeUpgrade(world, () => jam(world));
+  quote(world, 45_000);
+  answer(world, 45_000);
+  // Earlier releases ended the job without a charge or a rest, and left the order as it was.
+  const ending = jam(createWithOrder()).rows.find((row) => row.kind === "job") ?? assert.fail("no job ended");
+  const { counted: _counted, restJob: _rest, vatRate: _rate, ...earlier } = ending;
+  world.apply(
+    new Map<string, unknown>([
+      [keys.job(job), undefined],
+      [keys.row(ending.id), { ...earlier, charged: 0 }],
+    ]),
+  );
   assert.equal(refusal(answer(world)), "order-state");
   world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });
   assert.deepEqual([account(world).balance, ratesOf(world), world.breaches()], [5_000, [200], []]);

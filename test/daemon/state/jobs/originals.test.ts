@@ -22,7 +22,6 @@ import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import { recordOverrun } from "#state/decide/jobs/driver-passthrough.ts";
 import { answerQuery } from "#state/queries.ts";
-import { keys } from "#state/storage/keys.ts";
 import { View } from "#state/storage/transaction-view.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { messageSentence } from "#words/messages.ts";
@@ -337,18 +336,14 @@ test("a queue cannot be both raw and tied to a vendor driver, and that driver's 
   });
 });
 
-test("a form's placeholder page passes no raw queue, and older boxes get a problem that they know", () => {
+test("a form's placeholder page passes no raw queue", () => {
   const world = createWithQueue({ raw: true });
-  const release = () => reserve(world, send(world, "document-dynamic-form", "application/pdf"));
-  assert.equal(release(), "document-dynamic-form");
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
-  assert.equal(release(), "document-for-program");
+  const job = send(world, "document-dynamic-form", "application/pdf");
+  assert.equal(reserve(world, job), "document-dynamic-form");
 });
 
-test("older boxes read of a document for which memory ran out that it is unreadable", () => {
+test("a document for which memory ran out is refused for that reason", () => {
   const world = createWithQueue({});
-  const release = () => reserve(world, send(world, "document-out-of-memory", "application/pdf"));
-  assert.equal(release(), "document-out-of-memory");
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
-  assert.equal(release(), "document-unreadable");
+  const job = send(world, "document-out-of-memory", "application/pdf");
+  assert.equal(reserve(world, job), "document-out-of-memory");
 });

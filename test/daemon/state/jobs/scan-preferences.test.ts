@@ -1,4 +1,4 @@
-// Tests what the state keeps of a person's scan preferences, and from which feature level on.
+// Tests what the state keeps of a person's scan preferences.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "#domain/ids.ts";
@@ -25,19 +25,4 @@ test("a cloud scan folder must be on an allowed server, and its password is dele
   world.must({ ...command, cloud });
   world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
   assert.equal(world.get(keys.scanPreferences(user)), undefined);
-});
-
-test("OCR, cloud folders and scan recipients are unavailable until an upgrade is complete", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  for (const part of [
-    { searchable: true },
-    { cloudServers },
-    { recipients: ["a.example"] },
-    { groups: { staff: "cloud" } },
-  ] as const)
-    assert.partialDeepStrictEqual(
-      world.execute({ name: "set-scanning", by, scanning: { ...noScanning, ...part } }),
-      { refused: "upgrade-under-way" },
-    );
 });

@@ -143,13 +143,6 @@ test("releasing a job that will be watermarked is refused unless the user's conf
   assert.equal(typeof release({ effect: "watermark" }), "object");
 });
 
-test("watermark rules are refused while the cluster has an older box", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  const answer = world.execute({ name: "set-rules", by: operator, zone: "UTC", rules: [stampAll] });
-  assert.deepEqual(answer, { refused: "upgrade-under-way" });
-});
-
 test("an offline box watermarks a job or refuses it, and the ledger records that on reconnection", async (t) => {
   const cluster = await new Cluster().found(50_000);
   await cluster.must({ name: "set-rules", by: operator, zone: "UTC", rules: [stampAll] });

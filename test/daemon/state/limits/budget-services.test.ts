@@ -34,7 +34,6 @@ import {
   setPayer,
 } from "./budget-fixtures.ts";
 import {
-  beforeUpgrade,
   changeAmelie,
   formatQuotaUsage,
   person,
@@ -126,7 +125,6 @@ test("a copier's spending limit includes credit that other boxes reserved for ou
     world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
   assert.deepEqual(listLimits(), [10_000, 10_000, 5]);
   assert.deepEqual(listLimits([box]), [0, 0, 0]);
-  assert.equal(beforeUpgrade(world, listLimits)[0], 0, "a booking would not recall the credit");
   for (const account of accounts) world.must({ name: "recall-allowance", by: byBox, box, account });
   assert.deepEqual(listLimits(), [0, 0, 0]);
 });
@@ -139,7 +137,6 @@ test("credit that boxes reserved for outages is taken back before a copy, scan o
     assert.partialDeepStrictEqual(copy(world, service, 1, { service, purse: "credit" }), {
       with: { recall: account },
     });
-  assert.ok(!isRefusal(beforeUpgrade(world, () => copy(world, "older box", 1, { purse: "credit" }))));
 });
 
 test("copies paid by the establishment are unlimited, and their value is recorded in the ledger", () => {

@@ -96,14 +96,6 @@ test("a refusal names the budget where that has less left than the share", () =>
   assert.match(sentenceOf(tryRelease(world, sendJob(world, 20))), /^The budget of “Lettres” has €0.10 left/);
 });
 
-test("a share is refused until every box can count it", () => {
-  const world = createBudgetSchool();
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
-  assert.deepEqual(world.execute({ name: "set-budget", by, owner: letters, change: { share } }), {
-    refused: "upgrade-under-way",
-  });
-});
-
 test("explanations and lists know the share, and offer own credit only where it is allowed", () => {
   const world = createClass();
   const explain = (copies: number): string => {

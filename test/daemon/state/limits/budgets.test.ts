@@ -19,7 +19,7 @@ import {
   setPayer,
   theatre,
 } from "./budget-fixtures.ts";
-import { beforeUpgrade, changeAmelie, print, release, sendJob, settle, tryRelease } from "./counted-jobs.ts";
+import { changeAmelie, print, release, sendJob, settle, tryRelease } from "./counted-jobs.ts";
 
 const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
 
@@ -142,16 +142,4 @@ test("the user must confirm again if the payer changes from a budget to their ow
   assert.match(sentenceOf(tryRelease(world, job, { effect })), /^Who pays for this has changed/);
   setBudget(world, letters, { pays: true });
   assert.ok(!isRefusal(tryRelease(world, job, { effect })));
-});
-
-test("budgets and settings for who pays are unavailable until every box in the cluster supports them", () => {
-  const world = createSchool();
-  const job = sendJob(world, 1);
-  const outcomes = beforeUpgrade(world, () => [
-    world.execute({ name: "set-budget", by: operator, owner: letters, change: {} }),
-    allocate(world, letters, 1),
-    world.execute({ name: "set-payer", by: operator, owner: { kind: "group", name: "staff" } }),
-    world.execute({ name: "change-job", by: asAmelie, job, purse: "credit" }),
-  ]);
-  assert.deepEqual(outcomes, Array(4).fill({ refused: "upgrade-under-way" }));
 });

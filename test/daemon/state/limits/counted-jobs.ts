@@ -109,14 +109,9 @@ export const refund = (world: World, reservation: ReservationId, amount: number,
     ...defined(size),
   });
 
-/**
- * Runs `act` with the cluster's feature level lowered to 2, as if one of its boxes still ran the previous
- * software release.
- */
-export function beforeUpgrade<T>(world: World, act: () => T): T {
-  const meta = world.get("/q/meta") as object;
-  world.apply(new Map([["/q/meta", { ...meta, level: 2 }]]));
-  const result = act();
-  world.apply(new Map([["/q/meta", meta]]));
-  return result;
+/** Deletes the usage records, which earlier releases did not keep beside the quotas' accounts. */
+export function dropUsageRecords(world: World): void {
+  const stored = [...world.records.keys()].filter((key) => key.startsWith("/q/usage/"));
+  assert.notDeepEqual(stored, []);
+  world.apply(new Map(stored.map((key) => [key, undefined])));
 }

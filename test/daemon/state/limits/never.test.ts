@@ -8,7 +8,6 @@ import { isRefusal } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { readAllRights } from "#state/limits/rights.ts";
 import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
-import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import {
   acceptTestJob,
@@ -167,11 +166,4 @@ test("an API client that knows only yes and no cannot erase a permission set to 
   assert.deepEqual(rightsOf(world), { "6A": { all: { fax: "never", copy: true }, isOnlyNever: false } });
   setRight(world, "6A", { ticks: { fax: false }, liftsNever: true });
   assert.equal(rightsOf(world)["6A"]?.all.fax, false);
-});
-
-test("setting a group's permission to `never` is refused until every box in the cluster supports that value", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  assert.equal(setRight(world, "6A", { ticks: { fax: "never" } }), "upgrade-under-way");
-  assert.equal(setRight(world, "6A", { ticks: { fax: false } }), "done");
 });

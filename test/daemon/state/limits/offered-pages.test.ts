@@ -16,7 +16,6 @@ import type { TimedReader } from "#state/storage/transaction-view.ts";
 import { amelie, createSchool, hall, operator } from "../school.ts";
 import type { World } from "../world.ts";
 import {
-  beforeUpgrade,
   changeAmelie,
   formatQuotaUsage,
   group,
@@ -259,13 +258,8 @@ test("VAT is due only on the paid part of a partly free job", () => {
   assert.deepEqual(charge?.vat, { permille: 250, net: 1200, amount: 300 });
 });
 
-test("a quota gives no free pages until every box is upgraded, and can be turned back into a plain page limit", () => {
+test("a quota that gives free pages can be turned back into a plain page limit", () => {
   const world = offering({ pages: 5 });
-  const quota = { owner: person, limits: { pages: 5 }, span: "month", zone: "UTC", ...thenPaid } as const;
-  assert.deepEqual(
-    beforeUpgrade(world, () => world.execute({ name: "set-quota", by: operator, quota })),
-    refuse("upgrade-under-way"),
-  );
   setQuota(world, person, { pages: 5 });
   print(world, 2);
   assert.deepEqual([paid(world), jobRow(world)?.offered], [1000, undefined]);

@@ -17,7 +17,6 @@ import { amelie, operator as by, byBox } from "../school.ts";
 import { box, type World } from "../world.ts";
 import { accountOf, createBudgetSchool, letters, setBudget } from "./budget-fixtures.ts";
 import {
-  beforeUpgrade,
   changeAmelie,
   createQuotaSchool,
   formatQuotaUsage,
@@ -180,7 +179,7 @@ test("a closed place refuses prints only if it says so, and never those of the g
   assert.ok(!isRefused(world, 1));
 });
 
-test("impossible days are refused, and so is any calendar during an upgrade", () => {
+test("impossible days are refused", () => {
   const world = createQuotaSchool();
   for (const change of [
     { yearStarts: "02-29" },
@@ -192,10 +191,6 @@ test("impossible days are refused, and so is any calendar during an upgrade", ()
     { hours: [{ from: "08:00", to: "08:00" }] },
   ])
     assert.equal(setCalendar(world, change), "bad-input", JSON.stringify(change));
-  assert.equal(
-    beforeUpgrade(world, () => setCalendar(world, semesters)),
-    "upgrade-under-way",
-  );
 });
 
 test("a period between two calendars is named before and after the change", () => {

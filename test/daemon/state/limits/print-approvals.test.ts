@@ -258,24 +258,9 @@ test("a print-room order cannot bypass a print approval", () => {
   assert.deepEqual([order(30), order(1)], ["rule-approval-needed", "done"]);
 });
 
-test("a print rule requiring approval is refused if it names no approver, or while the cluster has a box too old for it", () => {
+test("a print rule requiring approval is refused if it names no approver", () => {
   const world = setUp();
   assert.equal(codeOf(setApprovers(world, { kind: "person", name: "nobody" })), "no-such-thing");
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  assert.equal(codeOf(setApprovers(world, martin)), "upgrade-under-way");
-  const setCondition = (when: object): string =>
-    codeOf(
-      world.execute({
-        name: "set-rules",
-        by,
-        zone: "UTC",
-        rules: [{ id: "r", when, action: { do: "black" } }],
-      }),
-    );
-  assert.deepEqual(
-    [{ sources: ["mail"] }, { label: "none" }, { pagesLeftUnder: 5 }, { pagesOver: 5 }].map(setCondition),
-    [...Array(3).fill("upgrade-under-way"), "done"],
-  );
 });
 
 test("an approver cannot answer while the rule that names them is switched off", () => {

@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { plainTicket } from "#domain/jobs/document.ts";
 import { operator } from "../school.ts";
 import {
-  beforeUpgrade,
   changeAmelie,
   createQuotaSchool,
+  dropUsageRecords,
   formatQuotaUsage,
   group,
   isRefused,
@@ -125,31 +125,15 @@ test("when a monthly quota is reset in February and then made yearly, January's 
 
 test("pages printed before an upgrade are still deducted after the user moves from a monthly group quota to a yearly one", () => {
   const world = createQuotaSchool();
-  const printing = beforeUpgrade(world, () => {
-    setQuota(world, group("pupils"), { pages: 5 });
-    setQuota(world, group("staff"), { pages: 500 }, { span: "year" });
-    changeAmelie(world, { groups: ["pupils"] });
-    print(world, 3);
-    assert.deepEqual([...world.scan("/q/usage/")], []);
-    return release(world, sendJob(world, 1));
-  });
+  setQuota(world, group("pupils"), { pages: 5 });
+  setQuota(world, group("staff"), { pages: 500 }, { span: "year" });
+  changeAmelie(world, { groups: ["pupils"] });
+  print(world, 3);
+  const printing = release(world, sendJob(world, 1));
+  dropUsageRecords(world);
   assert.equal(formatQuotaUsage(world, person), "3/5 pages a month");
   changeAmelie(world, { groups: ["staff"] });
   settle(world, printing, 1);
   assert.equal(formatQuotaUsage(world, person), "4/500 pages a year");
   assert.deepEqual(world.breaches(), []);
-});
-
-test("during an upgrade a new quota size waits for the next period, but a new group applies at once", () => {
-  const world = createQuotaSchool();
-  beforeUpgrade(world, () => {
-    setQuota(world, group("pupils"), { pages: 5 });
-    setQuota(world, group("staff"), { pages: 500 });
-    changeAmelie(world, { groups: ["pupils"] });
-    print(world, 3);
-    setQuota(world, group("pupils"), { pages: 9 });
-    assert.equal(formatQuotaUsage(world, person), "3/5 pages a month");
-    changeAmelie(world, { groups: ["staff"] });
-    assert.equal(formatQuotaUsage(world, person), "3/500 pages a month");
-  });
 });

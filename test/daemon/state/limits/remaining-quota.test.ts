@@ -326,10 +326,3 @@ test("when the place stops charging, a cap that an offering quota replaced still
   });
   assert.equal(remainingIn(world, person), undefined);
 });
-
-test("everybody's quota is refused until every box can count it", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 4 }]]));
-  const quota = { owner: everybody, limits: { pages: 5 }, span: "month", zone: "UTC" } as const;
-  assert.deepEqual(world.execute({ name: "set-quota", by, quota }), { refused: "upgrade-under-way" });
-});

@@ -281,13 +281,6 @@ test("last month's copies that were nobody's are paid today, and leave this mont
   assert.ok((lastMoneyRow(world)?.at ?? 0) >= Date.UTC(2026, 1, 3));
 });
 
-test("copies that were nobody's are not charged until every box is upgraded", () => {
-  const world = createBudgetSchool(50_000);
-  const copies = copyForNobody(world);
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 4 }]]));
-  assert.deepEqual(tryMove(world, copies, budget), refuse("upgrade-under-way"));
-});
-
 test("a cashier or a cashier's key cannot charge copies that were nobody's, and an operator can", () => {
   const world = createBudgetSchool(50_000);
   addStaff(world, "marie", ["cashier"]);

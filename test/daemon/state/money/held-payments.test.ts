@@ -122,12 +122,10 @@ test("readmitting a removed box twice after a lost response leaves the same offl
   assert.deepEqual([credited(), waiting().length], [0, 2]);
 });
 
-test("a removed box cannot rejoin if it is from another cluster, or before all boxes can hold its payments for review", () => {
+test("a removed box cannot rejoin if it is from another cluster", () => {
   const { world } = setUp();
   const returning = { returns: true, journalEnd: 2 };
   assert.deepEqual(join(world, "a", { ...returning, box: "other" as BoxId }), { refused: "box-not-awaited" });
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  assert.deepEqual(join(world, "b", returning), { refused: "upgrade-under-way" });
 });
 
 test("a join token can replace a voting box only after that box is removed or declared dead", () => {

@@ -19,9 +19,9 @@ import type { JobRow, MoneyRow, Row } from "#domain/money/ledger.ts";
 import { money, zero } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import {
-  beforeUpgrade,
   changeAmelie,
   createQuotaSchool,
+  dropUsageRecords,
   formatQuotaUsage,
   person,
   physics,
@@ -101,10 +101,6 @@ test("a refund cannot be empty or exceed the pages printed", () => {
     refuse("bad-input", { field: "colorPages", detail: "too-small", n: 2 }),
   );
   assert.deepEqual(refund(world, charge, 0), refuse("bad-input", { field: "amount", detail: "positive" }));
-  assert.deepEqual(
-    beforeUpgrade(world, () => refund(world, charge, 0, { pages: 1 })),
-    refuse("upgrade-under-way"),
-  );
 });
 
 test("a refund goes to the department and billing code of the original print, even if the user has moved", () => {
@@ -143,13 +139,12 @@ test("a refund never takes a quota's usage below zero, and refunding last month'
   assert.equal(formatQuotaUsage(world, physics), "3/40 pages a month", "January's pages are not February's");
 });
 
-test("a print covered by free pages is refunded as pages, once, even if the previous version recorded it", () => {
+test("a print covered by free pages is refunded as pages, once, even if an earlier release recorded it", () => {
   const world = createQuotaSchool();
   makeFree(world);
-  const old = beforeUpgrade(world, () => {
-    setQuota(world, person, { pages: 20 });
-    return print(world, 5);
-  });
+  setQuota(world, person, { pages: 20 });
+  const old = print(world, 5);
+  dropUsageRecords(world);
   const { counted: _counted, ...ending } = world.rows.at(-1) as JobRow;
   world.apply(new Map([[`/k/row/${ending.id}`, ending]]));
   const charge = print(world, 10);

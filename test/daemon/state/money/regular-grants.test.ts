@@ -7,7 +7,7 @@ import { userAccount } from "#domain/ids.ts";
 import { listRemainingGrants } from "#domain/money/grant.ts";
 import { money } from "#domain/money/money.ts";
 import { findNextGrant, type GrantedAccount } from "#domain/money/regular-grant.ts";
-import { keys, type Meta } from "#state/storage/keys.ts";
+import { keys } from "#state/storage/keys.ts";
 import { amelie, operator as by } from "../school.ts";
 import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
 
@@ -130,14 +130,11 @@ test("once leftover free credit is kept, so is the part that is reserved or set 
 });
 
 test("an account stored by an older version does not get its recurring free credit twice after the upgrade", () => {
-  const school = new School();
-  const meta = school.world.get(keys.meta) as Meta;
-  school.world.apply(new Map([[keys.meta, { ...meta, level: 2 }]]));
-  school.plan("pupils", 2);
-  school.join("pupils");
+  const school = pupil(2);
   school.spend(1);
-  assert.equal((school.world.get(keys.account(userAccount(amelie))) as GrantedAccount).regular, undefined);
-  school.world.apply(new Map([[keys.meta, meta]]));
+  const key = keys.account(userAccount(amelie));
+  const { regular: _history, ...earlier } = school.world.get(key) as GrantedAccount;
+  school.world.apply(new Map([[key, earlier]]));
   assert.deepEqual(school.grantsAfter(), [[1, "2026-02-01"]]);
   school.plan("pupils", 5);
   assert.deepEqual(school.grantsAfter(), [[4, "2026-02-01"]]);

@@ -9,7 +9,6 @@ import { minuteMs } from "#domain/time-units.ts";
 import { keepRunAlive } from "#features/directories/sources/run-heartbeat.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import type { Command } from "#state/commands.ts";
-import { keys } from "#state/storage/keys.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { operator as by, createSchool } from "../school.ts";
@@ -40,7 +39,7 @@ test("a directory can clear its own account expiry date, but not one set by an o
   assert.equal(world.must(syncJean({ fields: { name: "Jean" } })).user.endsAt, june);
 });
 
-test("logins with spaces, fallback LDAP servers and scans to home folders are refused until every box is upgraded", () => {
+test("logins with spaces, fallback LDAP servers and scans to home folders are accepted", () => {
   const world = createWithRun();
   const options = { address: "ldaps://dc1", fallbacks: [{ address: "ldaps://dc2" }] };
   const folder = { path: "{home}", servers: ["files"], user: "scan" };
@@ -49,12 +48,7 @@ test("logins with spaces, fallback LDAP servers and scans to home folders are re
     { name: "set-source", by, source: { name: source, kind: "directory", options } },
     { name: "set-scanning", by, scanning: { scanners: [], to: "folder", mailBytes: 1, folder } },
   ];
-  const runAll = (level: number): string[] => {
-    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level }]]));
-    return commands.map((command) => describe(world.execute(command)));
-  };
-  assert.deepEqual(runAll(2), ["upgrade-under-way", "upgrade-under-way", "upgrade-under-way"]);
-  assert.deepEqual(runAll(3), ["done", "done", "done"]);
+  for (const command of commands) assert.equal(describe(world.execute(command)), "done", command.name);
 });
 
 test("a second sync of a user directory is refused until the running one has sent no heartbeat for 15 minutes", async () => {

@@ -183,14 +183,3 @@ test("a site's administrator gains no rights by nesting groups, or by linking a 
       "account-authorization-failed groups",
     );
 });
-
-test("nested groups are refused until every box supports them", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  assert.deepEqual(
-    [{ parents: ["b"] }, { department: "6A" }, { title: "A" }].map((change) =>
-      codeOf(world.execute(setGroup("a", change))),
-    ),
-    ["upgrade-under-way", "upgrade-under-way", "done"],
-  );
-});

@@ -9,7 +9,6 @@ import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Command, CommandName } from "#state/commands.ts";
 import { findCommandEntry } from "#state/decide/command-list.ts";
-import { keys } from "#state/storage/keys.ts";
 import { fc } from "#test/runner/properties.ts";
 import { by } from "../kept-fields-fixtures.ts";
 import { samples } from "../kept-fields-samples.ts";
@@ -47,8 +46,6 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "record-payment-finding",
     "withdraw-payment-finding",
     "keep-copy",
-    "doubt-taught-name",
-    "notice-shared-address",
     "refill-budget",
   ],
   "people send it only for themselves": [
@@ -149,12 +146,4 @@ test("audit rows hold old and new roles, prices and quotas, but no password or m
       });
     assert.deepEqual(lastChanges(world), [{ field: "pages", before: 100, after: 250 }]);
   }
-});
-
-test("while the cluster has older boxes, audit entries are written without the old and new values", () => {
-  const world = createSchool();
-  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
-  world.must({ name: "change-user", by, user: amelie, change: { roles: ["cashier"] } });
-  assert.equal((world.rows.at(-1) as AuditRow).act, "user changed");
-  assert.equal(lastChanges(world), undefined);
 });

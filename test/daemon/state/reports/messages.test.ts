@@ -2,16 +2,13 @@
 // preferences, and is deleted once confirmed. The number of messages is limited.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { storeLimits } from "#cluster/store.ts";
 import type { CommandId, JobId, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import type { MailOrder } from "#domain/reports/mail-queue.ts";
 import { type Message, withMessage } from "#domain/reports/user-notification.ts";
 import { keys } from "#state/storage/keys.ts";
 import { messageSentence } from "#words/messages.ts";
 import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "../school.ts";
-import { setFeatureLevel } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 
 const notices = {
@@ -177,39 +174,4 @@ test("a user is warned before a job expires, and afterwards told how much paper 
     listMessages().join(),
     /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/,
   );
-});
-
-test("the queue of unsent mails stays within its size limit and keeps the newest", () => {
-  const world = createSchool();
-  world.must({ name: "set-notices", by: operator, notices });
-  world.must({ name: "change-user", by: operator, user: amelie, change: { email: "amelie@school.example" } });
-  world.must({
-    name: "choose-notice",
-    by: operator,
-    user: amelie,
-    event: "refused",
-    notice: "info",
-    mail: true,
-  });
-  // Only older boxes keep all queued mails in one record.
-  setFeatureLevel(world, 2);
-  const refusal = { refused: "spool-full" } as const;
-  for (let n = 0; n < 250; n++)
-    world.must({
-      name: "tell-refusal",
-      by: operator,
-      user: amelie,
-      title: `${n} ${"é".repeat(200)}`,
-      refusal,
-    });
-  const orders = (world.get(keys.mailOrders) ?? []) as readonly MailOrder[];
-  const titles = orders.map((order) => ("message" in order ? (order.message.title ?? "") : ""));
-  // An encrypted title takes four characters for every three bytes, plus 44 characters for the encryption
-  // overhead and the field that holds it.
-  const sealed = titles.reduce(
-    (sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3,
-    JSON.stringify(orders).length,
-  );
-  assert.ok(sealed < storeLimits.valueLength, `${orders.length} orders: ${sealed}`);
-  assert.match(titles.at(-1) ?? "", /^249 /);
 });

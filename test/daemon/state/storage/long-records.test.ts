@@ -11,7 +11,7 @@ import type { Command } from "#state/commands.ts";
 import { answerQuery } from "#state/queries.ts";
 import { keys } from "#state/storage/keys.ts";
 import { acceptTestJob, asAmelie, operator as by, byBox, createSchool, hall, pages } from "../school.ts";
-import { decideAside, executeStored, mustStore, readerOf, setFeatureLevel } from "../stored-world.ts";
+import { decideAside, executeStored, mustStore, readerOf } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n);
@@ -49,18 +49,6 @@ test("a queue can have 5,000 printers, and leaves no orphaned records when it sh
   );
   mustStore(world, setQueue([hall]));
   assert.deepEqual([...world.scan("/q/page/part/")], []);
-});
-
-test("in a cluster with an older box a large database record is not split across keys, and is refused when full", () => {
-  const world = createSchool();
-  const printers = addPrinters(world, maxQueuePrinters);
-  setFeatureLevel(world, 2);
-  mustStore(world, setQueue(printers.slice(0, 2_000)));
-  assert.partialDeepStrictEqual(world.get(keys.queue(pages)), { printers: printers.slice(0, 2_000) });
-  assert.deepEqual(executeStored(world, setQueue(printers)), {
-    refused: "upgrade-under-way",
-    with: { full: "full" },
-  });
 });
 
 test("the largest allowed list of scanners is stored intact, even if a character straddles two database records", () => {
@@ -102,10 +90,17 @@ test("an incident opened before an upgrade and resolved after it queues both its
   const world = createSchool();
   const report = { name: "report-incident", by: byBox, box, incident: "offline hall" } as const;
   const receive = { name: "claim-received-mail", by: byBox, mail: "m1" } as const;
-  setFeatureLevel(world, 2);
-  mustStore(world, { ...report, texts: {} });
-  mustStore(world, { ...receive, isOver: true });
-  setFeatureLevel(world, 3);
+  // Earlier releases kept all incidents, queued mails and received mails in one record each.
+  const at = world.now;
+  const incident = { boxes: [box], texts: {}, since: at, isMailed: true, mailedAt: at };
+  const alert = { id: `${report.incident} ${at}`, kind: "incident", texts: {}, since: at, isOver: false, at };
+  world.apply(
+    new Map<string, unknown>([
+      [keys.incidents, { [report.incident]: incident }],
+      [keys.mailOrders, [alert]],
+      [keys.receivedMails, { [receive.mail]: { at, isOver: true } }],
+    ]),
+  );
   assert.deepEqual(mustStore(world, receive), { state: "over" });
   mustStore(world, report);
   const orders = answerQuery({ name: "mail-orders", ways: mailWays }, readerOf(world));

@@ -16,7 +16,7 @@ import { keys } from "#state/storage/keys.ts";
 import { readTable } from "#state/storage/tables.ts";
 import { fc } from "#test/runner/properties.ts";
 import { acceptTestJob, amelie, asAmelie, operator as by, createSchool, hall } from "../school.ts";
-import { decideAside, executeStored, mustStore, readerOf, setFeatureLevel } from "../stored-world.ts";
+import { decideAside, mustStore, readerOf } from "../stored-world.ts";
 import { box, type World } from "../world.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n);
@@ -88,17 +88,16 @@ test("groups have the same print permissions whether these were set before, afte
   });
   fc.assert(
     fc.property(fc.array(change, { maxLength: 12 }), fc.nat(12), (changes, upgradeAt) => {
-      const older = createSchool();
-      const upgraded = createSchool();
-      for (const world of [older, upgraded]) setFeatureLevel(world, 2);
-      for (const [n, { where, ...rest }] of changes.entries()) {
-        if (n === upgradeAt) setFeatureLevel(upgraded, 3);
-        const command: Command = { name: "set-right", by, ...rest, ...where };
-        assert.deepEqual(mustStore(upgraded, command), mustStore(older, command));
-      }
-      const single = (older.get(keys.rights) ?? {}) as Rights;
-      assert.deepEqual(rightsOf(upgraded), Object.entries(single));
-      assert.ok(!older.records.keys().some((key) => /^\/q\/(table|page)\//.test(key)));
+      const commands = changes.map(
+        ({ where, ...rest }): Command => ({ name: "set-right", by, ...rest, ...where }),
+      );
+      const [fresh, upgraded] = [createSchool(), createSchool()];
+      for (const command of commands.slice(0, upgradeAt)) mustStore(fresh, command);
+      upgraded.apply(new Map([[keys.rights, Object.fromEntries(rightsOf(fresh))]]));
+      for (const command of commands.slice(upgradeAt))
+        assert.deepEqual(mustStore(upgraded, command), mustStore(fresh, command));
+      assert.deepEqual(rightsOf(upgraded), rightsOf(fresh));
+      const single: Rights = Object.fromEntries(rightsOf(fresh));
       for (const groups of [[], ["STAFF"], ["pupils", "staff"]])
         for (const printer of [undefined, { name: hall }, { name: hall, groups: ["east"] }])
           assert.deepEqual(
@@ -110,25 +109,23 @@ test("groups have the same print permissions whether these were set before, afte
   );
 });
 
-for (const [key, set, count] of [
-  [keys.groupQuotas, setQuota, (world: World) => readTable(readerOf(world), "group-quotas").values().length],
-  [keys.grantPlans, setPlan, (world: World) => readTable(readerOf(world), "grant-plans").values().length],
-  [keys.rights, setRight, (world: World) => rightsOf(world).length],
+for (const [key, set, list] of [
+  [keys.groupQuotas, setQuota, (world: World) => readTable(readerOf(world), "group-quotas").entries()],
+  [keys.grantPlans, setPlan, (world: World) => readTable(readerOf(world), "grant-plans").entries()],
+  [keys.rights, setRight, rightsOf],
 ] as const)
-  test(`the record ${key} reports being full with an older box, and grows without loss after the upgrade`, () => {
-    const world = createSchool();
+  test(`the record ${key} that an earlier release filled grows without loss`, () => {
+    const [source, world] = [createSchool(), createSchool()];
     const nameOf = (n: number): string => `${n}`.padStart(200, "g");
-    setFeatureLevel(world, 2);
+    const single: Record<string, unknown> = {};
     let n = 0;
-    while (n < 1_000 && !isRefusal(executeStored(world, set(nameOf(n))))) n++;
-    assert.deepEqual(executeStored(world, set(nameOf(n))), {
-      refused: "upgrade-under-way",
-      with: { full: "full" },
-    });
-    assert.equal(Object.keys(world.get(key) as object).length, n);
-    setFeatureLevel(world, 3);
-    for (const each of [0, 1, n, n + 1]) mustStore(world, set(nameOf(each)));
-    assert.equal(count(world), n + 2);
+    while (JSON.stringify(single).length < storeLimits.valueLength - 1_000) {
+      mustStore(source, set(nameOf(n++)));
+      Object.assign(single, Object.fromEntries(list(source)));
+    }
+    world.apply(new Map([[key, single]]));
+    for (const each of [0, 1, ...range(10).map((more) => n + more)]) mustStore(world, set(nameOf(each)));
+    assert.equal(list(world).length, n + 10);
   });
 
 test("2,000 print rules are stored in order and applied, and old versions leave no orphaned records", () => {
@@ -150,8 +147,6 @@ test("2,000 print rules are stored in order and applied, and old versions leave 
   assert.deepEqual(answerQuery({ name: "former-rules" }, readerOf(world))[0]?.rules, rules);
   for (const _ of range(20)) mustStore(world, setRules([]));
   assert.deepEqual([...world.scan("/q/rule-part/")], []);
-  setFeatureLevel(world, 2);
-  assert.partialDeepStrictEqual(executeStored(world, setRules(rules)), { refused: "upgrade-under-way" });
 });
 
 test("a record, key or transaction over the store's limits is refused without writing", () => {

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   checkOptionValues,
-  hasExactOptions,
   listOptionChoices,
   optionValue,
   withOptionValues,
@@ -51,10 +50,4 @@ test("removing the staple keeps the holes", () => {
     staple: "none",
   });
   assert.deepEqual([optionValue(ticket, "staple"), optionValue(ticket, "punch")], ["none", "punch"]);
-});
-
-test("plain stapling suits older versions, but a position, a tray or uncollated copies do not", () => {
-  assert.equal(hasExactOptions({ finishing: "staple" }), false);
-  for (const ticket of [{ finishes: ["staple-top-left"] }, { tray: "main" }, { uncollated: true }] as const)
-    assert.equal(hasExactOptions(ticket), true);
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
+import { keys } from "#state/storage/keys.ts";
 import { by, pc, Site } from "./site.ts";
 
 test("an open page is offered a job without a name, and gets it only by a press", async () => {
@@ -77,16 +78,13 @@ test("a job under a login that its queue does not believe is offered to that per
 test("an address that an earlier release marked withholds claims, until it is corrected or lapses", () => {
   for (const end of ["corrected", "lapsed"]) {
     const site = new Site();
-    site.box.world.must({
-      name: "notice-shared-address",
-      by: { kind: "box", name: "old" },
-      address: pc,
-      jobs: [],
-    });
+    const { world } = site.box;
+    const marked = { address: pc, since: world.now, lastAt: world.now, shared: true };
+    world.apply(new Map([[keys.noticedAddress(pc), marked]]));
     site.send("mobile");
     assert.equal(site.signIn("abrunel").look(), "shared");
     if (end === "lapsed") site.wait(90 * dayMs);
-    else site.box.world.must({ name: "correct-shared-address", by, address: pc, shared: false });
+    else world.must({ name: "correct-shared-address", by, address: pc, shared: false });
     site.send("mobile");
     assert.ok(Number(site.signIn("abrunel").look()) > 0, end);
   }

@@ -17,7 +17,7 @@ function teachAsBefore(site: Site, sent: string, holds: "always" | "while-alone"
     by: { kind: "user", name: user },
     job,
     sender: { ...sender, user, strength: "bound" },
-    teaching: { holds, sessionSince: 1, namesakes: 0 },
+    teaching: { holds },
   });
 }
 
