@@ -7,13 +7,14 @@ import { shareBrowser, withoutPictures } from "./e2e/support/browser/shared-brow
 import { prepareBundledBoxes } from "./e2e/support/bundled-boxes.ts";
 import { quickChecks, runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
-import { closingLines, type Step } from "./runner/closing.ts";
+import { closingLines, formatMinutes, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
 import { quickEnv } from "./runner/quick.ts";
 import { type FileResult, totals } from "./runner/results.ts";
 import { repeatAfterDeadlines } from "./runner/second-run.ts";
 import { slowFiles } from "./runner/slow-files.ts";
 import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./runner/split.ts";
+import { sweepFiles } from "./runner/sweep-files.ts";
 import { sweepEnv } from "./runner/sweeps.ts";
 import { checkDebianPackages, installEnv } from "./setup/debian.ts";
 import { etcdBinary, installEtcd } from "./setup/etcd.ts";
@@ -35,7 +36,7 @@ const concurrency = { unit: 4, e2e: 5 };
  * Number of concurrent processes for the unit and end-to-end tests of a whole run, which runs both suites at
  * once.
  */
-const sideBySide = { unit: 2, e2e: 4 };
+const sideBySide = { unit: 3, e2e: 3 };
 /** Quick tests seldom wait, and each further process loads and compiles the product again. */
 const sideBySideWhenQuick = { unit: 2, e2e: 2 };
 
@@ -67,7 +68,12 @@ const install = args.includes("--install");
 /** Environment of every test process. */
 const runEnv = { ...(isQuick ? { ...quickEnv, ...withoutPictures } : {}), ...(install ? installEnv : {}) };
 const quickRun = command === "rest" ? loadQuickRun(root) : [];
-const belongsToRun = (file: string): boolean => (isQuick ? !slowFiles.has(file) : isInRest(file, quickRun));
+
+/** A file that is left for the sweeps still runs if a PATH selects it. */
+function belongsToRun(file: string): boolean {
+  if (isQuick) return !slowFiles.has(file) && !sweepFiles.has(file);
+  return paths.length > 0 || (!sweepFiles.has(file) && isInRest(file, quickRun));
+}
 
 process.exitCode = await main();
 
@@ -86,14 +92,14 @@ async function main(): Promise<number> {
 
 /** Runs all steps even after a failure, so that one run shows every problem. */
 async function runAll(): Promise<Step[]> {
-  return [await checkStep(), ...(await runBothSuites(seedsStep([], { endAt })))];
+  return [await timeStep(checkStep()), ...(await runBothSuites())];
 }
 
 /** What the quick run skips is left for the rest, which counts it. */
 async function runQuick(): Promise<Step[]> {
   // The type check uses one core, so the tests begin beside it.
-  const checked = checkStep();
-  const tested = await runBothSuites(seedsStep([], { endAt }));
+  const checked = timeStep(checkStep());
+  const tested = await runBothSuites();
   const done = [await checked, ...tested];
   saveQuickRun(
     root,
@@ -113,17 +119,27 @@ async function runRest(): Promise<Step[]> {
 }
 
 /**
- * Runs the suites concurrently, so that each uses the CPU while the other waits. Then retries the tests that
- * ran into a deadline.
+ * Runs the suites and the simulators concurrently, so that each uses the CPU while another waits. Then retries
+ * the tests that ran into a deadline.
  */
-async function runBothSuites(...beside: readonly Promise<Step>[]): Promise<Step[]> {
+async function runBothSuites(): Promise<Step[]> {
   const processes = isQuick ? sideBySideWhenQuick : sideBySide;
   const unit = unitStep([], { endAt, concurrency: processes.unit });
-  const e2e = e2eStep([], { endAt, concurrency: processes.e2e, ...(isQuick ? {} : { oneMoreAfter: unit }) });
+  const more = { processes: isQuick ? 0 : concurrency.e2e - processes.e2e, after: unit };
+  const e2e = e2eStep([], { endAt, concurrency: processes.e2e, more });
   const again: Step[] = [];
-  for (const step of await Promise.all([unit, e2e, ...beside]))
+  for (const step of await Promise.all([unit, e2e, seedsStep([], { endAt })].map(timeStep)))
     again.push(systemClock.monotonic() < endAt ? await repeatLateTests(step) : step);
   return again;
+}
+
+/** Prints when a step that has just begun ran, counted from the start of the run. */
+async function timeStep(running: Promise<Step>): Promise<Step> {
+  const readTime = (): string => formatMinutes(systemClock.monotonic() - start);
+  const begun = readTime();
+  const step = await running;
+  console.log(`⏱ ${step.name} ran from ${begun} to ${readTime()}`);
+  return step;
 }
 
 /**
@@ -184,6 +200,7 @@ async function e2eStep(filters: readonly string[], options: TestOptions = {}): P
 async function sweepsStep(filters: readonly string[]): Promise<Step> {
   const isSwept = (file: string): boolean =>
     file.startsWith("test/e2e/sweeps/") ||
+    sweepFiles.has(file) ||
     /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
   const files = testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
   await using browser = await shareBrowser();

@@ -51,11 +51,14 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
     ];
   }
   const parts = steps.map(({ name, passed }) => (name === "check" ? name : `${name} ${passed}`));
-  const seconds = Math.round(ms / 1000);
-  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
   if (tests.length > 0) parts.push(`skipped ${skipped}`);
   if (secondTries.length > 0) parts.push(`second tries ${secondTries.length}`);
-  return [...secondTries, counts, `PASS ${[...parts, time].join(" · ")}`];
+  return [...secondTries, counts, `PASS ${[...parts, formatMinutes(ms)].join(" · ")}`];
+}
+
+export function formatMinutes(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, " ").trim().slice(0, 300);

@@ -11,8 +11,8 @@ import { heavyFirst } from "./weights.ts";
 export interface TestOptions {
   /** Number of concurrent processes; 2 by default. */
   readonly concurrency?: number;
-  /** One more process starts when this promise resolves. */
-  readonly oneMoreAfter?: Promise<unknown>;
+  /** Further processes, which start when `after` resolves. */
+  readonly more?: { readonly processes: number; readonly after: Promise<unknown> };
   /** Maximum number of files per process; by default each file has its own. */
   readonly filesTogether?: number;
   /** Deadline for the whole run, on the monotonic clock. */
@@ -53,6 +53,7 @@ export async function runTests(
     endAt = Number.POSITIVE_INFINITY,
     longestMs = defaultFileTimeoutMs,
     env = {},
+    more,
     show,
   } = options;
   const waiting = heavyFirst(files);
@@ -89,6 +90,7 @@ export async function runTests(
       else count({ file, records: [], end: { code: 1, output: "", late: true } });
     }
   };
-  await Promise.all([...Array.from({ length: concurrency }, work), options.oneMoreAfter?.then(work)]);
+  const workIn = (processes: number) => Promise.all(Array.from({ length: processes }, work));
+  await Promise.all([workIn(concurrency), more?.after.then(() => workIn(more.processes))]);
   return files.flatMap((file) => results.get(file) ?? []);
 }

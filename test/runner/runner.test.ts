@@ -217,7 +217,7 @@ test("a program that times out is killed along with its children", async (t) => 
 test("a test process that starts later picks up the test files not yet run", async (t) => {
   const root = createScratchTree(t, { "a.test.ts": recordsProcess, "b.test.ts": recordsProcess });
   const leave = Promise.withResolvers<void>();
-  const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };
+  const options = { filesTogether: 2, concurrency: 0, more: { processes: 1, after: leave.promise } };
   const ran = runAndTotal(root, ["a.test.ts", "b.test.ts"], options);
   leave.resolve();
   assert.equal((await ran).passed, 2);

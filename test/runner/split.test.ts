@@ -1,4 +1,4 @@
-// Tests how the tests are divided between `npm test` and the rest.
+// Tests how the tests are divided between `npm test`, the rest and the sweeps.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +8,7 @@ import { runTests, testFiles } from "./node-tests.ts";
 import { quickEnv } from "./quick.ts";
 import { slowFiles } from "./slow-files.ts";
 import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./split.ts";
+import { sweepFiles } from "./sweep-files.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -42,9 +43,26 @@ test("the full suite's second stage runs every file that `npm test` did not run 
   );
 });
 
-test("every file in the list of slow files exists", () => {
+test("every file in the lists of slow files and of sweeps exists", () => {
   assert.deepEqual(
-    [...slowFiles].filter((file) => !existsSync(join(root, file))),
+    [...slowFiles, ...sweepFiles].filter((file) => !existsSync(join(root, file))),
+    [],
+  );
+});
+
+/** Returns what the files' tests declare with `needs`. */
+function listNeeds(files: Iterable<string>): Set<string> {
+  const texts = [...files].map((file) => readFileSync(join(root, file), "utf8"));
+  const calls = texts.flatMap((text) => text.match(/\bneeds\([^)]*\)/g) ?? []);
+  return new Set(calls.flatMap((call) => call.match(/"[^"]+"/g) ?? []));
+}
+
+test("CI still runs a test with each real program that a file in the list of sweeps needs", () => {
+  const files = testFiles(root, "test/**/*.test.ts", "test/e2e/sweeps/", []);
+  const inCi = listNeeds(files.filter((file) => !sweepFiles.has(file)));
+  assert.ok(inCi.has('"etcd"'));
+  assert.deepEqual(
+    [...listNeeds(sweepFiles)].filter((program) => !inCi.has(program)),
     [],
   );
 });
@@ -57,6 +75,7 @@ const testedElsewhere: Readonly<Record<string, string>> = {
 
 const runsInQuickRun = (file: string): boolean =>
   !slowFiles.has(file) &&
+  !sweepFiles.has(file) &&
   !/needs\((?!"window"\))|leaveForRest|needsCupsd/.test(readFileSync(join(root, file), "utf8"));
 
 test("npm test runs a whole test file for each folder of daemon/features", () => {

@@ -1,5 +1,5 @@
 // Sweeps are exhaustive tests, such as every page in every language or every crash point. `npm run sweeps`
-// runs them in full; other runs take a small sample.
+// runs them in full; other runs take a small sample. It also runs the files of `sweep-files.ts`.
 const variable = "QUOIN_TEST_SWEEPS";
 
 export const isSweep = process.env[variable] !== undefined;
