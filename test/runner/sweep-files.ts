@@ -1,7 +1,7 @@
 // Lists the test files that run only in `npm run sweeps`, because CI has no time for them. Each group says
 // what stays in CI. A file that is written as a sweep lives in `test/e2e/sweeps/`, and is not listed here.
 export const sweepFiles: ReadonlySet<string> = new Set([
-  // Further lives of a cluster. Founding, losing, taking over, restoring and upgrading one stay.
+  // Clusters. Founding one, losing a box, a takeover, a restore and an upgrade stay.
   "test/e2e/boxes/invitations.test.ts",
   "test/e2e/boxes/members.test.ts",
   "test/e2e/boxes/older-copy.test.ts",
@@ -15,12 +15,13 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/printing/reprint.test.ts",
   "test/e2e/printing/watermarks.test.ts",
   "test/e2e/recovery/years-alone.test.ts",
-  // Further damage to one box. Crashes, a full disk, a damaged ledger and restores stay.
+  // Damage to one box. Crashes, a full disk, a damaged ledger and restores stay.
   "test/e2e/boxes/half-lost.test.ts",
   "test/e2e/recovery/damaged-keys.test.ts",
   "test/e2e/recovery/nightly-backup.test.ts",
   "test/e2e/recovery/survive.test.ts",
-  // The console's pages. Its main path, its forms for money and privacy, and the visit to every page stay.
+  // The console. The office's tasks, the forms for money and privacy, and the visit to every page stay.
+  "test/e2e/console/admin.test.ts",
   "test/e2e/console/admin-acts.test.ts",
   "test/e2e/console/admin-api.test.ts",
   "test/e2e/console/admin-backup.test.ts",
@@ -51,6 +52,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/copiers/lease-pages.test.ts",
   "test/e2e/money/calendar.test.ts",
   "test/e2e/people/any-list.test.ts",
+  "test/e2e/people/preview-is-import.test.ts",
   "test/e2e/people/slips.test.ts",
   "test/e2e/people/who-may-what.test.ts",
   "test/e2e/print-servers/other-products.test.ts",
@@ -58,7 +60,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/terminals/plugged-in.test.ts",
   "test/e2e/terminals/reader-profile.test.ts",
   "test/e2e/terminals/recording-page.test.ts",
-  // The portal and the terminal's screen, beside signing in, releasing and paying.
+  // The portal and the terminal's screen. Signing in, releasing and paying stay.
   "test/e2e/boxes/finish-elsewhere.test.ts",
   "test/e2e/boxes/moved-printers.test.ts",
   "test/e2e/copiers/clicks.test.ts",
@@ -76,13 +78,13 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/terminals/kiosk-outlook.test.ts",
   "test/e2e/terminals/kiosk-reload.test.ts",
   "test/e2e/terminals/ways-out.test.ts",
-  // Further first runs and demonstrations. The first run of a school and the demonstration's start stay.
+  // First runs and demonstrations. The first run of a school and the demonstration's start stay.
   "test/e2e/money/free-office.test.ts",
   "test/e2e/product/demo-library.test.ts",
   "test/e2e/product/demo-school.test.ts",
   "test/e2e/product/faculty-first-run.test.ts",
   "test/e2e/product/place-kind.test.ts",
-  // Whole boxes with real peers that shorter files also meet.
+  // Whole boxes with real peers. A shorter test with each peer stays.
   "test/e2e/boxes/adding.test.ts",
   "test/e2e/console/services-outside.test.ts",
   "test/e2e/copiers/searchable-scans.test.ts",
@@ -95,6 +97,7 @@ export const sweepFiles: ReadonlySet<string> = new Set([
   "test/e2e/print-servers/print-server-undo.test.ts",
   "test/e2e/print-servers/windows-server.test.ts",
   "test/e2e/printing/cloud-files.test.ts",
+  "test/e2e/printing/desk-printer.test.ts",
   "test/e2e/printing/office-reflow.test.ts",
   "test/e2e/printing/originals.test.ts",
   "test/e2e/printing/print-options.test.ts",
