@@ -19,6 +19,8 @@ export interface Change {
   /** ms since 1970. */
   readonly at: number;
   readonly by: string;
+  /** The id of the person whose login is `by`. */
+  readonly byUser?: string;
   /** The change was made in this file only, and has yet to be sent to the replicated state. */
   readonly unsent?: true;
   /** The checksum of the value that the box received, by which it recognises a later edit by hand. */
@@ -44,6 +46,7 @@ const changeHistorySchema = z.object({
       revision: z.int(),
       at: z.int(),
       by: z.string(),
+      byUser: z.string().exactOptional(),
       unsent: z.literal(true).exactOptional(),
       checksum: z.int().exactOptional(),
     } satisfies Record<keyof Change, z.ZodType>),

@@ -1,7 +1,7 @@
 // Records access denials as security events: those that a request is answered with, and those of commands,
 // which may be one item of a bulk action or something that the box does later for somebody.
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
 import type { RecordSecurityEvent, SecurityEvent } from "#runtime/logs/security-events.ts";
 import { refusals } from "#words/problems/refusals.ts";
@@ -89,7 +89,7 @@ export function recordRefusedCommand(
   if (!isRefusalOfRight(reason)) return;
   const request = currentRequest.getStore();
   const place = "printer" in command && typeof command.printer === "string" ? command.printer : undefined;
-  const by = command.by.kind === "box" ? undefined : command.by.name;
+  const by = command.by.kind === "box" ? {} : signatureOf(command.by);
   if (request?.isOpen) request.recordRefusal(reason, owner);
-  else record({ kind: "right-refused", way: "box", by, place, what: command.name, reason });
+  else record({ kind: "right-refused", way: "box", ...by, place, what: command.name, reason });
 }

@@ -5,6 +5,7 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import { chmod, mkdir, open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { type ApiKey, actorOfKey, isKeyExpired, keyPrefix } from "#domain/access/api-key.ts";
 import { hasPermission, type Permission, scopesGrantPermission } from "#domain/access/role-permissions.ts";
 import { type BrowserSession, sessionTouchIntervalMs } from "#domain/access/session-lifetime.ts";
@@ -33,7 +34,7 @@ const actorNames = { owner: "cli", operator: "api", kiosk: "kiosk", anonymous: "
  */
 export function actorOf(principal: Principal, audience: RouteAudience): Actor {
   if (principal.kind === "person")
-    return { kind: audience === "person" ? "user" : "operator", name: principal.user.login };
+    return actorOfUser(audience === "person" ? "user" : "operator", principal.user);
   if (principal.kind === "key") return { kind: "operator", name: actorOfKey(principal.key.name) };
   return { kind: "operator", name: actorNames[principal.kind] };
 }

@@ -1,6 +1,8 @@
 // Changes settings for a request, and translates a refusal into the caller's language.
+
 import { formatSettingValue, type Setting } from "#config/index.ts";
 import type { Core } from "#core.ts";
+import { signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { credentialsMask, maskUrlCredentials } from "#runtime/logs/log.ts";
@@ -56,7 +58,7 @@ export async function changeSettings(
       ? []
       : [{ act: "setting changed", subject: after.name, ...defined({ detail: detail || undefined }) }];
   });
-  await recordOutsideActs(core, { kind: "operator", name: change.by }, acts);
+  await recordOutsideActs(core, signerOf(change), acts);
   return undefined;
 }
 

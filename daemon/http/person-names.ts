@@ -1,9 +1,10 @@
 // Looks up the names by which people are shown.
+
 import type { Core } from "#core.ts";
-import type { Actor } from "#domain/access/actor.ts";
-import { programActorNames } from "#domain/access/role-permissions.ts";
+import { type Actor, bareLoginOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
+import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { nameActor } from "#words/actors.ts";
 import { type Language, say } from "#words/say.ts";
@@ -39,30 +40,38 @@ export function findNameByLogin(
   login: string | undefined,
   at: number,
 ): string | undefined {
-  const person = login ? accounting.query({ name: "login-holder", login, at }) : undefined;
-  return (person?.erasedAt === undefined && person?.name) || undefined;
+  return nameUnlessErased(login ? accounting.query({ name: "login-holder", login, at }) : undefined);
 }
 
-/** Returns the name of the person who acted under the login `by`. Boxes, API keys and programs have none. */
-export function byNameOf(
-  context: Pick<Core, "accounting">,
-  { by, at }: { readonly by?: string | undefined; readonly at?: number | undefined },
-): { byName?: string } {
-  if (by === undefined || programActorNames.has(by)) return {};
-  return defined({ byName: findNameByLogin(context, by, at ?? 0) });
+const nameUnlessErased = (person: User | undefined): string | undefined =>
+  (person?.erasedAt === undefined && person?.name) || undefined;
+
+/** Finds the person who acted at that time. Whoever was deleted from a record is not found by their id either. */
+export function findAuthor(
+  { accounting }: Pick<Core, "accounting">,
+  by: Actor,
+  at: number,
+): User | undefined {
+  if (by.user && by.name) return accounting.query({ name: "user", id: by.user });
+  const login = bareLoginOf(by);
+  return login === undefined ? undefined : accounting.query({ name: "login-holder", login, at });
 }
+
+/** Returns the name of the person who acted. Boxes, API keys and programs have none. */
+export const byNameOf = (core: Pick<Core, "accounting">, by: Actor, at: number): { byName?: string } =>
+  defined({ byName: nameUnlessErased(findAuthor(core, by, at)) });
 
 /** Names who did something, as the beginning of a sentence. */
 export function nameAuthor(
   core: Pick<Core, "accounting">,
-  { kind, name }: Actor,
+  by: Actor,
   at: number,
   language: Language,
 ): string {
-  if (kind === "box") return say(language, "audit.by.box");
-  if (!name) return say(language, "audit.by.erased");
-  const byName = findNameByLogin(core, name, at) ?? name;
-  return kind === "user" ? byName : nameActor(language, { by: name, byName });
+  if (by.kind === "box") return say(language, "audit.by.box");
+  if (!by.name) return say(language, "audit.by.erased");
+  const isPerson = by.kind === "user" || by.user !== undefined;
+  return byNameOf(core, by, at).byName ?? (isPerson ? by.name : nameActor(language, { by: by.name }));
 }
 
 /** Builds the problem document of a refusal. If it tells of an actor, such as a till's cashier, pages get their name. */

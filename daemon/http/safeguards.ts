@@ -91,7 +91,7 @@ function approvalSafeguardsOf({ accounting }: Core, { route, call }: RouteReques
   if (!asksApproval(rule) || route.who !== "operator" || call.by.kind !== "operator") return {};
   const amount =
     route.approval === "when-large" || route.approval === "as-scheduled" ? undefined : rule.amount;
-  const { administrators, isAlone } = accounting.query({ name: "approvers", actor: call.by.name });
+  const { administrators, isAlone } = accounting.query({ name: "approvers", by: call.by });
   const sources = [...new Set(administrators.flatMap((user) => user.sources?.map(({ name }) => name) ?? []))];
   return defined({ amount, administrators: isAlone ? undefined : { sources } });
 }

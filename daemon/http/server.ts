@@ -6,6 +6,7 @@ import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest }
 import { ZodError } from "zod";
 import { withBrowserToken } from "#accounting.ts";
 import type { Core } from "#core.ts";
+import { callerNameOf, identityOf } from "#domain/access/actor.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { type CommandId, requestCommandId } from "#domain/ids.ts";
@@ -235,7 +236,7 @@ function mountRoute(
       const guarded = { name, route, endpoint: { ...endpoint, handle }, call: fullCall };
       const respond = () => handleWithSafeguards(scopedContext, web.sessions, guarded);
       const answer = await (route.document && !route.hasOwnLimit
-        ? web.uploads.admit(caller.by.name, request.raw, respond)
+        ? web.uploads.admit(identityOf(caller.by), request.raw, respond)
         : respond());
       if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(scopedContext, answer, language));
       if (route.file) return sendFile(reply, answer as FileAnswer);
@@ -339,7 +340,7 @@ function parseCall(
   const key = request.headers["idempotency-key"];
   const id =
     typeof key === "string" && idempotencyKeyPattern.test(key)
-      ? requestCommandId(caller.by.name, key)
+      ? requestCommandId(callerNameOf(caller.by), key)
       : undefined;
   return { ...parsed, ...caller, ...defined({ id }) } as Call<Route> & { id?: CommandId };
 }

@@ -1,6 +1,7 @@
 // A running box's settings, layered from its own settings file, then the --config file, then command-line
 // flags. All changes, from the console, the first-run wizard or certificates, go through `change`.
 // The own file holds the local settings, and a copy of those in the replicated state (`shared-settings.ts`).
+
 import assert from "node:assert";
 import { basename, join } from "node:path";
 import type { Accounting } from "#accounting.ts";
@@ -21,6 +22,7 @@ import {
   type SettingsFile,
   settings,
 } from "#config/index.ts";
+import { type Actor, type Signed, signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -78,10 +80,10 @@ export interface SettingState extends Setting {
   readonly where?: string;
   /** True if the setting was changed but needs a restart to take effect. */
   readonly waits: boolean;
-  readonly changed?: { readonly at: number; readonly by: string };
+  readonly changed?: Signed & { readonly at: number };
 }
 
-export interface SettingsChange {
+export interface SettingsChange extends Signed {
   /** The new text of each setting, or null to reset it to its default. */
   readonly values: Readonly<Record<string, string | null>>;
   /**
@@ -89,7 +91,6 @@ export interface SettingsChange {
    * touches a setting that has changed since that revision. If absent, no such check is made.
    */
   readonly since?: number;
-  readonly by: string;
   /** When the change was made, in ms since 1970. */
   readonly at: number;
   /** The box whose settings are meant, if not this one. */
@@ -254,7 +255,9 @@ export class BoxSettings {
         ...setting,
         ...this.#describeValue(setting),
         waits: this.#waits(setting),
-        ...(last === undefined ? {} : { changed: { at: last.at, by: last.by } }),
+        ...(last === undefined
+          ? {}
+          : { changed: { at: last.at, by: last.by, ...defined({ byUser: last.byUser }) } }),
       };
     });
   }
@@ -309,19 +312,20 @@ export class BoxSettings {
   }
 
   /** Empties the name in each record of who changed a setting for which `isErased` is true. */
-  forgetAuthors(isErased: (login: string, at: number) => boolean): Promise<void> {
+  forgetAuthors(isErased: (by: Actor, at: number) => boolean): Promise<void> {
     const forget = (own: OwnSettings): OwnSettings => ({
       ...own,
       changed: Object.fromEntries(
         Object.entries(own.changed).map(([name, change]) => [
           name,
-          isErased(change.by, change.at) ? { ...change, by: "" } : change,
+          isErased(signerOf(change), change.at) ? { ...change, by: "" } : change,
         ]),
       ),
     });
     return this.#enqueue(async () => {
       const before = this.own;
-      if (!Object.values(before.changed).some(({ by, at }) => isErased(by, at))) return;
+      if (!Object.values(before.changed).some((change) => change.by && isErased(signerOf(change), change.at)))
+        return;
       const text = formatOwnSettings(forget(before));
       const loaded = await finishInTurns(
         loadLayersInSteps(listSettingsFiles(this.#sources, text, this.#configFile)),
@@ -339,7 +343,7 @@ export class BoxSettings {
   async check(
     request: SettingsChange,
   ): Promise<(LoadedOwn & Pick<OwnSettings, "values"> & { own: OwnSettings }) | SettingsRefusal> {
-    const { values, since, by, at } = request;
+    const { values, since, by, byUser, at } = request;
     const names = Object.keys(values);
     const before = this.own;
     const changeProblems = names.flatMap((name) => this.#findChangeProblems(name));
@@ -351,7 +355,7 @@ export class BoxSettings {
     );
     if (conflicting !== undefined)
       return refuse("settings-changed", { setting: conflicting, by: before.changed[conflicting]?.by ?? "" });
-    const changed = withChanges(before.changed, names, { revision, at, by });
+    const changed = withChanges(before.changed, names, { revision, at, by, ...defined({ byUser }) });
     const parsed = await finishInTurns(parseValues(values));
     const own = { revision, changed, values: defined({ ...before.values, ...parsed }) };
     const next = await this.#load(own, this.config);

@@ -93,7 +93,12 @@ function withIncoming(before: OwnSettings, incoming: readonly Incoming[], revisi
     // A checksum would help to guess a secret.
     const checksum = found?.isSealed ? undefined : checksumOf(value);
     if (found?.at)
-      changed[name] = { revision: found.revision, at: found.at, by: found.by, ...defined({ checksum }) };
+      changed[name] = {
+        revision: found.revision,
+        at: found.at,
+        by: found.by,
+        ...defined({ byUser: found.byUser, checksum }),
+      };
     else delete changed[name];
   }
   return { revision: Math.max(before.revision, revision), values: defined(values), changed };

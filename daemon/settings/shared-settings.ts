@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Accounting } from "#accounting.ts";
 import { settings as allSettings, isSameSettingValue, liveSettingNames } from "#config/index.ts";
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, identityOf, type Signed, signerOf } from "#domain/access/actor.ts";
 import { fileLayerOf, type SettingsReport } from "#domain/boxes/stored-settings.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
@@ -163,7 +163,7 @@ export class SharedSettings {
   /** Makes one box's value of a setting the site's, or without a box confirms the site's. */
   choose(
     setting: string,
-    request: Pick<SettingsChange, "box" | "by" | "accounting">,
+    request: Pick<SettingsChange, "box" | keyof Signed | "accounting">,
   ): Promise<Refusal | undefined> {
     return this.#enqueue(() => this.#write(request, (state) => planChoice(state, setting, request.box)));
   }
@@ -211,7 +211,11 @@ export class SharedSettings {
   }
 
   async #write(
-    { by, accounting, box = this.#parts.box }: Pick<SettingsChange, "box" | "by" | "accounting">,
+    {
+      accounting,
+      box = this.#parts.box,
+      ...author
+    }: Pick<SettingsChange, "box" | keyof Signed | "accounting">,
     plan: (state: SettingsInState) => Promise<SharedWrites | SettingsRefusal>,
   ): Promise<SettingsRefusal | undefined> {
     const { box: here, clock, findFixedCurrency } = this.#parts;
@@ -226,7 +230,7 @@ export class SharedSettings {
         return refuse("currency-fixed");
       const outcome = await (accounting ?? this.#parts).execute({
         name: "change-settings",
-        by: { kind: by === here ? "box" : "operator", name: by },
+        by: this.#actorOf(author),
         ...writes,
         box,
         isOwn: box === here,
@@ -264,14 +268,21 @@ export class SharedSettings {
     return !isIncomplete;
   }
 
+  /** A change whose author is unknown or erased counts as the box's own. */
+  #actorOf(author: Signed | undefined): Actor {
+    const { box } = this.#parts;
+    return author?.by && author.by !== box ? signerOf(author) : { kind: "box", name: box };
+  }
+
   /** Sends the values that only this box's file has, in one command for each author. */
   async #sendUnsent(): Promise<Refusal | undefined> {
     const { box, settings, secrets, execute } = this.#parts;
     const { own } = settings;
-    for (const [author, names] of Map.groupBy(listUnsent(own), (name) => own.changed[name]?.by || box)) {
+    const authorOf = (name: string): Actor => this.#actorOf(own.changed[name]);
+    for (const names of Map.groupBy(listUnsent(own), (name) => identityOf(authorOf(name))).values()) {
       const outcome = await execute({
         name: "change-settings",
-        by: { kind: author === box ? "box" : "operator", name: author },
+        by: authorOf(names[0]!),
         ...planUnsent(this.state, secrets, { box, settings }, names),
         box,
         isOwn: true,

@@ -1,7 +1,10 @@
 // Tracks the values in a box's own settings file that the replicated state does not have yet: changes during a
 // cut or by an observer's token, edits by hand, and what a joining box had. The mark is in the file, so it
 // outlasts a restart.
+
 import { isSameSettingValue, type OwnSettings } from "#config/index.ts";
+import type { Signed } from "#domain/access/actor.ts";
+import { defined } from "#domain/defined.ts";
 import type { ReceivingParts } from "./receiving.ts";
 import { isUsedByObserver, openSetting } from "./setting-secrets.ts";
 import { familyOf, type SettingsInState, sharedSettings, siteSettings } from "./settings-in-state.ts";
@@ -12,16 +15,16 @@ export const listUnsent = ({ changed }: OwnSettings): string[] =>
 export function markUnsent(
   own: OwnSettings,
   names: readonly string[],
-  { at, by }: { readonly at: number; readonly by: string },
+  { at, by, byUser }: Signed & { readonly at: number },
 ): OwnSettings {
-  const change = { revision: own.revision, at, by, unsent: true } as const;
+  const change = { revision: own.revision, at, by, ...defined({ byUser }), unsent: true } as const;
   return { ...own, changed: { ...own.changed, ...Object.fromEntries(names.map((name) => [name, change])) } };
 }
 
 export function markSent(own: OwnSettings, names: readonly string[]): OwnSettings {
   const changed = { ...own.changed };
-  for (const [name, { revision, at, by }] of Object.entries(changed))
-    if (names.includes(name)) changed[name] = { revision, at, by };
+  for (const [name, { unsent: _sent, checksum: _checksum, ...change }] of Object.entries(changed))
+    if (names.includes(name)) changed[name] = change;
   return { ...own, changed };
 }
 

@@ -248,6 +248,7 @@ async function openAccounting(
         userSigningInBy,
         accountsLabeled,
         storedGroup: (unit) => accounting.query({ name: "unit", kind: "group", unit })?.unit,
+        loginHolder: (login, at) => accounting.query({ name: "login-holder", login, at }),
         ownershipOf: (reach) => accounting.query({ name: "ownership", reach }),
       },
       books.findCommand,

@@ -1,6 +1,7 @@
 // Runs the side effects that a terminal's state machine asks for, such as calling the terminal service or
 // releasing a job to a printer. Every result and progress report is fed back to the state machine as an
 // input.
+import { actorOfUser } from "#domain/access/actor.ts";
 import { unreachable } from "#domain/bug.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
@@ -446,7 +447,7 @@ function* repriceElsewhere(
   }
 }
 
-const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });
+const toActor = (person: Person): Actor => actorOfUser("user", person);
 
 const toKnownInput = (id: number, user: User): Extract<Input, { name: "known" }> => ({
   name: "known",

@@ -1,5 +1,7 @@
 // Finds erased people in texts, by salted hashes of their logins, names and mail addresses.
+
 import { hash } from "node:crypto";
+import { type Actor, bareLoginOf } from "#domain/access/actor.ts";
 import { type UserId, uuidTimeOf } from "#domain/ids.ts";
 import type { Erasure, IdentifierHashes } from "#domain/people/erasure.ts";
 import { maxClockSkewMs } from "#domain/people/login-spans.ts";
@@ -195,6 +197,11 @@ export class ErasedPeople {
    */
   isLogin(word: unknown, at: number): boolean {
     return typeof word === "string" && this.#isMarked("login", word.replace(/ at [\d.:a-f]+$/i, ""), at);
+  }
+
+  /** Whether the person who acted at time `at` has since been erased. */
+  isActor(by: Actor, at: number): boolean {
+    return by.user ? this.has(by.user, at) : this.isLogin(bareLoginOf(by), at);
   }
 
   /** Whether a text mentions a user who existed at time `at` and has since been erased. */

@@ -1,7 +1,8 @@
 // Decides which personal fields of a ledger row must be deleted, because its retention has expired or the
 // user was erased. Deterministic, so all boxes delete the same fields.
 
-import { type AuditRow, isPosted, type JobRow, type Row } from "#domain/money/ledger.ts";
+import { type Actor, bareLoginOf } from "#domain/access/actor.ts";
+import { type AuditRow, isPosted, type JobRow, type Row, stopperOf } from "#domain/money/ledger.ts";
 import { daysAgo, type Retention } from "#domain/people/personal-data-retention.ts";
 import { listConcerned, thingOf } from "#domain/reports/audit-entry.ts";
 import { findAuditedField } from "#state/fields/audited-records.ts";
@@ -63,14 +64,17 @@ function findErasedFields(row: Row, erased: ErasedPeople): readonly PersonalFiel
   // If the ledger row has a user id, identify its user by that id and not by the login. The same login may
   // have belonged to someone else earlier or later.
   const ownLogin = "user" in row && row.user !== undefined && "login" in row ? row.login : undefined;
+  const isOwner = (by: Actor): boolean => ownLogin !== undefined && bareLoginOf(by) === ownLogin;
+  const isErasedOther = (by: Actor | undefined): boolean =>
+    by !== undefined && !isOwner(by) && erased.isActor(by, row.at);
   if ("user" in row && erased.has(row.user, row.at)) {
     add("login", "named", "title", "reason", "fields", "namedActivity");
-    if (row.by.kind === "user" || row.by.name === ownLogin) add("by");
+    if (row.by.kind === "user" || isOwner(row.by)) add("by");
     if (row.kind === "job" && row.evidence?.stoppedBy?.kind === "user") add("stopper");
   }
-  if (row.kind === "job" && row.stopper !== ownLogin && erased.isLogin(row.stopper, row.at)) add("stopper");
+  if (row.kind === "job" && isErasedOther(stopperOf(row))) add("stopper");
   if (row.kind === "job") add(...findMentionsInJob(row, erased));
-  if (row.by.name !== ownLogin && erased.isLogin(row.by.name, row.at)) add("by");
+  if (isErasedOther(row.by)) add("by");
   if (ownLogin === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
   if (row.kind === "job" && erased.isLogin(row.evidence?.stoppedBy?.name, row.at)) add(formerStopperPath);
   if (row.kind === "audit") add(...findMentionsInAudit(row, erased));

@@ -1,10 +1,8 @@
 // Searches the ledger for who changed what, newest first.
 
-import type { UserId } from "#domain/ids.ts";
 import type { Row } from "#domain/money/ledger.ts";
-import { hadLogin } from "#domain/people/login-spans.ts";
+import { hadLogin, hasActed, type SoughtPerson } from "#domain/people/login-spans.ts";
 import type { Unit } from "#domain/people/organisational-unit.ts";
-import type { LoginSpan } from "#domain/people/user.ts";
 import type { AuditThing } from "#domain/reports/audit-acts.ts";
 import {
   authorOf,
@@ -17,12 +15,6 @@ import {
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { mayBeChangeSql } from "../schema.ts";
-
-/** Somebody to search for. A row without an id is theirs only while its login was. */
-interface SoughtPerson {
-  readonly id?: UserId;
-  readonly logins: readonly LoginSpan[];
-}
 
 export interface ChangesQuery {
   /** Start of the period in ms since 1970, inclusive; `to` is exclusive. */
@@ -84,7 +76,7 @@ export function createChangeFilter(query: ChangesQuery): (row: Row) => row is Ch
   const isAbout = createConcernCheck(about && [about]);
   return (row): row is ChangeRow =>
     isChangeRow(row) &&
-    (by === undefined || hadLogin(by.logins, authorOf(row).name, row.at)) &&
+    (by === undefined || hasActed(by, authorOf(row), row.at)) &&
     (thing === undefined || thingOf(row) === thing) &&
     isAbout(row) &&
     (query.unit === undefined || isAboutUnit(row, query.unit)) &&

@@ -1,7 +1,11 @@
 // Two-person approval: administrative actions that affect much money or many users wait for a second
 // administrator.
+
+import { defined } from "../defined.ts";
 import type { BoxId, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
+import { type Actor, signerOf } from "./actor.ts";
+import { keyOfActor } from "./api-key.ts";
 
 /** Limits above which an action needs a second administrator's approval. An absent limit does not apply. */
 export interface ApprovalRule {
@@ -41,12 +45,20 @@ export interface LargeAct {
   readonly rule?: ApprovalRule;
   /** The name of the affected key, sign-in service or source. */
   readonly subject?: string;
-  /** The people who could act as the requester when the request was made. None of them may approve it. */
+  /**
+   * The people who could act as the requester when the request was made, the requester first. None of them may
+   * approve it.
+   */
   readonly authors?: readonly UserId[];
   readonly state: LargeActState;
   /** Administrator who approved or refused it. */
   readonly judge?: string;
+  readonly judgeUser?: UserId;
 }
+
+/** Returns who asked. A key's authors are its makers, and a program has none. */
+export const requesterOf = ({ by, authors }: LargeAct): Actor =>
+  signerOf({ by, ...defined({ byUser: keyOfActor(by) === undefined ? authors?.[0] : undefined }) });
 
 /** Time after which an unapproved action is dropped. */
 export const approvalTimeoutMs = 7 * 24 * 60 * 60 * 1000;

@@ -1,6 +1,6 @@
 // Permissions: which roles have them, and which users they apply to.
 import { defined } from "../defined.ts";
-import { isAdministrator, type Role, type RoleScope, type User } from "../people/user.ts";
+import type { Role, RoleScope, User } from "../people/user.ts";
 import type { KeyScope } from "./api-key.ts";
 
 /** Permission → roles that have it. Administrators have all. */
@@ -157,23 +157,12 @@ const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "local.change",
 ]);
 
-/** The names of the socket, the box's token and the backup, which have all permissions. */
-export const trustedProgramNames: ReadonlySet<string> = new Set(["cli", "api", "backup"]);
-
-/**
- * The names under which actions are recorded when a program performs them. A user whose login is one of these
- * names gets no roles, because their commands would be mistaken for a program's. Full administrators are
- * exempt.
- */
-export const programActorNames: ReadonlySet<string> = new Set([...trustedProgramNames, "kiosk", "anonymous"]);
-
 /** The sites and departments whose users a permission covers. */
 export type Reach = "everywhere" | Required<RoleScope>;
 
 type Member = { readonly [Field in "site" | "visitSite" | "department"]?: string | undefined };
 
 function rolesWith(user: User, permission: Permission): readonly Role[] {
-  if (programActorNames.has(user.login) && !isAdministrator(user)) return [];
   if (permission === "equipment.change" && user.scope)
     return user.scope.sites?.length && user.roles?.includes("administrator") ? ["administrator"] : [];
   return (user.roles ?? []).filter(

@@ -1,4 +1,5 @@
 // The settings as the replicated state holds them. What a setting means is known only to `config/`.
+import type { Signed } from "../access/actor.ts";
 import type { BoxId } from "../ids.ts";
 
 /** The site's settings, those of a box, or the copy of what a box's --config file sets. */
@@ -6,7 +7,7 @@ export type SettingsLayer = "site" | BoxId | `${BoxId}/file`;
 
 export const fileLayerOf = (box: BoxId): SettingsLayer => `${box}/file`;
 
-export interface StoredSetting {
+export interface StoredSetting extends Signed {
   /** As a settings file would have it, without any secret. Absent for a setting that was reset. */
   readonly value?: unknown;
   /** The whole value is encrypted, in a record that only voters have. */
@@ -16,7 +17,6 @@ export interface StoredSetting {
   readonly revision: number;
   /** ms since 1970, or 0 if unknown. */
   readonly at: number;
-  readonly by: string;
   /** The box at which somebody made the change. */
   readonly via?: BoxId;
   /** In the copy of a file: its name and the line. */

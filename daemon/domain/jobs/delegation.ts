@@ -1,5 +1,5 @@
 // Delegations: a user lets another user release their waiting documents, until a date or for good.
-import type { Actor } from "../access/actor.ts";
+import { type Actor, isUser } from "../access/actor.ts";
 import type { UserId } from "../ids.ts";
 import { isUserActive, type User } from "../people/user.ts";
 import { type Refusal, refuse } from "../refusal.ts";
@@ -41,7 +41,7 @@ export const isShareable = (job: Pick<Job, "confidential" | "pin" | "sender" | "
 export function checkReleaser(job: Job, by: Actor, owner: User | undefined): Refusal | undefined {
   if (by.kind === "box")
     return isOwnerOnly(job) || isUnverifiedMail(job) ? refuse("strength-too-low") : undefined;
-  return by.name === owner?.login ? undefined : refuseIfOwnerOnly(job);
+  return isUser(by, owner) ? undefined : refuseIfOwnerOnly(job);
 }
 
 export const refuseIfOwnerOnly = (job: Job): Refusal | undefined =>

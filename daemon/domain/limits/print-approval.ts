@@ -8,7 +8,9 @@ import type { Purse } from "./purse.ts";
 
 /** Whom a print rule asks. `name` is a login, or the name of a group of which any member may answer. */
 export type Approver =
-  | { readonly kind: "person" | "group"; readonly name: string }
+  /** `user` is absent while a box of version 0.5 is in the cluster, and in what was asked until then. */
+  | { readonly kind: "person"; readonly name: string; readonly user?: UserId }
+  | { readonly kind: "group"; readonly name: string }
   | { readonly kind: "department-head" | "class-head" };
 
 /** What an approver is shown, and says yes or no to. */
@@ -43,7 +45,7 @@ export interface PrintApproval {
 const nameOf = (approver: Approver): string => ("name" in approver ? approver.name : "");
 
 export const isSameApprover = (a: Approver, b: Approver): boolean =>
-  a.kind === b.kind && nameOf(a) === nameOf(b);
+  "user" in a && "user" in b && a.user ? a.user === b.user : a.kind === b.kind && nameOf(a) === nameOf(b);
 
 /** Whether two tickets have the same options, in whatever order their fields were written. */
 export const isSameTicket = (a: Ticket, b: Ticket): boolean => toSortedJson(a) === toSortedJson(b);

@@ -1,7 +1,8 @@
 // Print rules: conditions on a job, each with an action. Rules run once, in order, and each sees the result
 // of the previous ones. Pure, and linear in time.
 
-import type { PrinterName, QueueName } from "../ids.ts";
+import type { Signed } from "../access/actor.ts";
+import type { PrinterName, QueueName, UserId } from "../ids.ts";
 import type { Quote } from "../jobs/charges/price.ts";
 import type { PackedFacts, SizeClass, Ticket } from "../jobs/document.ts";
 import type { JobSource } from "../jobs/job.ts";
@@ -34,7 +35,7 @@ interface Condition<Value> {
   /** Where it cannot be answered. A rule that has the condition is skipped there. */
   readonly unknownTo: readonly RuleUse[];
   readonly audit: ConditionAudit;
-  readonly matches: (value: Value, print: Print) => boolean;
+  readonly matches: (value: Value, print: Print, users: NamedUsers | undefined) => boolean;
   /** Set for a threshold, such as "more than 50 pages": on which side of its value the condition matches. */
   readonly bound?: "over" | "under";
 }
@@ -64,12 +65,18 @@ const leftUnder = <Bound extends number>(unit: QuotaUnit, audit: ConditionAudit)
 });
 
 type Names<Name = string> = readonly Name[];
+type NamedUsers = readonly (UserId | null)[];
+
+function namesOwner(logins: Names, { job }: Print, users: NamedUsers | undefined): boolean {
+  if (job.user !== undefined && users?.includes(job.user)) return true;
+  return accepts(users ? logins.filter((_, n) => users[n] === null) : logins, job.login);
+}
 
 /** Conditions are tested in this order, so the costly ones come last. */
 export const conditions = {
   groups: condition([], "name", (names: Names, { job }) => sharesName(names, job.groups)),
   departments: condition([], "name", (names: Names, { job }) => accepts(names, job.department)),
-  logins: condition([], "hidden", (names: Names, { job }) => accepts(names, job.login)),
+  logins: condition([], "hidden", namesOwner),
   queues: condition(["copiers"], "name", (names: Names<QueueName>, { job }) => accepts(names, job.queue)),
   printers: condition([], "printer", (names: Names<PrinterName>, { job }) => accepts(names, job.printer)),
   format: condition(["copiers", "samples"], "word", (type: string, { job }) => accepts([type], job.format)),
@@ -178,6 +185,8 @@ export interface Rule {
   readonly id: string;
   readonly title?: string;
   readonly when: RuleCondition;
+  /** Whom each of `when.logins` means. A login without an id means whoever has it. */
+  readonly users?: NamedUsers;
   readonly action: RuleAction;
   /** Set if the rule is disabled. */
   readonly off?: true;
@@ -189,15 +198,14 @@ export const maxRules = 2_000;
 export const maxNamesInCondition = 1_000;
 
 /** All of a site's rules, in order. */
-export interface RuleBook {
+export interface RuleBook extends Partial<Signed> {
   readonly rules: readonly Rule[];
   /** IANA time zone for the rules' hours. */
   readonly zone: string;
   readonly version?: number;
   /** ms since 1970. */
   readonly at?: number;
-  readonly by?: string;
-  /** For each approver's login that has lost its holder: when the rules last meant that person by it. */
+  /** For approvers without an id: their login means whoever had it at this time, or else at `at`. */
   readonly namedAt?: Readonly<Record<string, number>>;
 }
 
@@ -205,6 +213,7 @@ export interface RuledJob {
   readonly title: string;
   readonly queue: QueueName;
   readonly printer: PrinterName;
+  readonly user?: UserId;
   readonly login?: string;
   readonly department?: string;
   readonly groups: readonly string[];
@@ -270,7 +279,7 @@ export function runRules(
     // A tracked queue prints in spite of a refusal, so the watermarks of later rules still apply.
     if (outcome.refused && rule.action.do !== "watermark") continue;
     if (print.job.ticket !== outcome.ticket) print = { ...print, job: { ...job, ticket: outcome.ticket } };
-    if (rule.off || !matchesCondition(rule.when, print)) continue;
+    if (rule.off || !matchesCondition(rule, print)) continue;
     const after = applyAction(outcome, rule.action, job.printer);
     if (after === outcome || (after.ticket !== outcome.ticket && !can(after.ticket))) continue;
     outcome = { ...after, applied: [...outcome.applied, rule] };
@@ -314,18 +323,19 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
   }
 }
 
-const matchesCondition = (when: RuleCondition, print: Print): boolean =>
-  conditionNames.every((name) => matchesValue(name, when[name], print));
+const matchesCondition = ({ when, users }: Rule, print: Print): boolean =>
+  conditionNames.every((name) => matchesValue(name, when[name], print, users));
 
 function matchesValue<Name extends ConditionName>(
   name: Name,
   value: ConditionValues[Name] | undefined,
   print: Print,
+  users: NamedUsers | undefined,
 ): boolean {
   const tests: {
-    [Each in ConditionName]: { matches: (value: ConditionValues[Each], print: Print) => boolean };
+    [Each in ConditionName]: Pick<Condition<ConditionValues[Each]>, "matches">;
   } = conditions;
-  return value === undefined || tests[name].matches(value, print);
+  return value === undefined || tests[name].matches(value, print, users);
 }
 
 const foldedLists = new WeakMap<readonly string[], ReadonlySet<string>>();

@@ -1,4 +1,5 @@
 // A user's request for a refund, and its decision.
+import type { Signed } from "../access/actor.ts";
 import type { UserId } from "../ids.ts";
 import type { Money } from "./money.ts";
 
@@ -17,7 +18,7 @@ export interface RefundRequest {
   readonly amount: Money;
   readonly reason: string;
   readonly at: number;
-  readonly decision?: {
+  readonly decision?: Signed & {
     readonly amount: Money;
     readonly pages?: number;
     /**
@@ -26,7 +27,6 @@ export interface RefundRequest {
      */
     readonly granted?: true;
     readonly reason: string;
-    readonly by: string;
     readonly at: number;
   };
 }

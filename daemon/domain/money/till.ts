@@ -1,5 +1,6 @@
 // Tills at the cash desk. Each till belongs to one box, so its transactions (lines) and receipts are numbered
 // without gaps even while that box is cut off. Totals are never reset.
+import type { Signed } from "../access/actor.ts";
 import type { LocalRecord } from "../access/role-permissions.ts";
 import type { AccountId, BoxId, RowId, TerminalName, TillName, UserId } from "../ids.ts";
 import { sumBy } from "../sum.ts";
@@ -86,9 +87,7 @@ export interface TillPeriod extends TillTotals {
 }
 
 /** One cashier's session, from opening the till to counting it. */
-export interface TillSession {
-  /** Login of the cashier. */
-  readonly by: string;
+export interface TillSession extends Signed {
   readonly at: number;
   readonly first: number;
   readonly float: Money;
@@ -132,7 +131,7 @@ export interface EndedSeries {
 }
 
 /** A recent receipt, kept in the state so that it is available before its row reaches the ledger. */
-export interface TillReceipt {
+export interface TillReceipt extends Signed {
   readonly row: RowId;
   readonly receipt: string;
   readonly line: number;
@@ -141,7 +140,6 @@ export interface TillReceipt {
   readonly amount: Money;
   readonly form: PayForm;
   readonly at: number;
-  readonly by: string;
   /** The user's credit after this payment. */
   readonly balance: Money;
   readonly vat?: Vat;
@@ -240,7 +238,7 @@ export interface TillLine {
    * The cashier session that ends with this cash count. The cashier's name is left out here and stored only
    * in the enclosing ledger row, from which it can be deleted.
    */
-  readonly session?: Omit<TillSession, "by" | "deposits">;
+  readonly session?: Omit<TillSession, keyof Signed | "deposits">;
   readonly unclaimed?: UnclaimedCash;
 }
 

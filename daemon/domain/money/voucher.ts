@@ -1,4 +1,5 @@
 // Vouchers: cards with a code that add credit once.
+import type { Signed } from "../access/actor.ts";
 import type { RoleScope } from "../people/user.ts";
 import { type Refusal, refuse } from "../refusal.ts";
 import type { Money } from "./money.ts";
@@ -10,7 +11,7 @@ export type VoucherCredit =
   | { readonly origin: "carried-over" };
 
 /** Vouchers that were made, or imported, together. */
-export interface VoucherBatch {
+export interface VoucherBatch extends Signed {
   readonly id: string;
   /** Purpose, as it is written on the cards and in statements. */
   readonly title: string;
@@ -22,7 +23,6 @@ export interface VoucherBatch {
   /** Set if an administrator of these sites or departments made the batch. Only their people can redeem it. */
   readonly within?: Required<RoleScope>;
   readonly madeAt: number;
-  readonly by: string;
   /** How a redeemed voucher is booked. Absent if the vouchers are sold, so that each is a payment. */
   readonly credit?: VoucherCredit;
   /** Set if the codes were imported from another program. Their sheets cannot be printed. */

@@ -1,5 +1,6 @@
-// Says who had a login when. Audit rows name people by login alone, and a leaver's login can go to a newcomer.
-import { uuidTimeOf } from "../ids.ts";
+// Says who had a login when, for what names a person by login alone: old rows, and the subjects of audit rows.
+import { type Actor, bareLoginOf } from "../access/actor.ts";
+import { type UserId, uuidTimeOf } from "../ids.ts";
 import type { LoginSpan, User } from "./user.ts";
 
 /** Allowed clock difference between the box that created a user's id and the box that wrote a row about them. */
@@ -11,6 +12,18 @@ export const noSpanEnd = Number.MAX_SAFE_INTEGER;
 /** Says whether one of these spans has the login at that time. */
 export const hadLogin = (spans: readonly LoginSpan[], login: string | undefined, at: number): boolean =>
   spans.some((span) => span.login === login && span.from <= at && at <= span.until);
+
+/** Somebody to search for. Without an id, it is whoever went by a name, be it a program or a key. */
+export interface SoughtPerson {
+  readonly id?: UserId;
+  readonly logins: readonly LoginSpan[];
+}
+
+/** Says whether this person acted. An actor whose login has expired is not found by their id either. */
+export function hasActed({ id, logins }: SoughtPerson, by: Actor, at: number): boolean {
+  if (id === undefined) return hadLogin(logins, by.name, at);
+  return by.user ? by.user === id && by.name !== "" : hadLogin(logins, bareLoginOf(by), at);
+}
 
 /** An older record does not say since when. Its id may, but one that is derived from a directory does not. */
 export const loginStartOf = ({ id, loginSince }: User): number =>

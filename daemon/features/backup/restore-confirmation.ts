@@ -1,8 +1,7 @@
 // Checks the administrator's password before a restore begins.
 
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, isProgram } from "#domain/access/actor.ts";
 import { asksApproval } from "#domain/access/approval.ts";
-import { programActorNames } from "#domain/access/role-permissions.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { ActSize } from "#http/approvals/request-size.ts";
@@ -29,8 +28,8 @@ export async function confirmAdministrator(
  */
 export function measureRestore({ accounting }: BackupContext, by: Actor): ActSize | undefined {
   const waits =
-    !programActorNames.has(by.name) &&
+    !isProgram(by) &&
     asksApproval(accounting.query({ name: "approval-rule" })) &&
-    !accounting.query({ name: "approvers", actor: by.name }).isAlone;
+    !accounting.query({ name: "approvers", by }).isAlone;
   return waits ? { kind: "restore", people: 0 } : undefined;
 }

@@ -31,7 +31,7 @@ export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refu
     at,
     kind: found.row.kind,
     by: by.name,
-    ...byNameOf(core, { by: by.name, at }),
+    ...byNameOf(core, by, at),
     name: me.name,
     login,
     ...defined({ issuer, reason }),

@@ -54,7 +54,7 @@ export function namesInRow(
   const logins = movementOfRow(row) === "transfer" ? row.reason?.split(transferArrow) : undefined;
   const names = logins?.map((login) => findNameByLogin(core, login, row.at) ?? login);
   return {
-    ...(row.by.kind === "box" ? {} : byNameOf(core, { by: row.by.name, at: row.at })),
+    ...byNameOf(core, row.by, row.at),
     ...defined({ transferNames: names?.join(transferArrow) }),
   };
 }

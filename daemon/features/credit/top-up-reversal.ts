@@ -1,5 +1,7 @@
 // Undoes payments that an operator has just booked by mistake, so that they leave the takings and the VAT too.
+
 import type { Core } from "#core.ts";
+import { callerNameOf } from "#domain/access/actor.ts";
 import { type CommandId, requestCommandId, type UserId, undoIdOf } from "#domain/ids.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type ActRequest, applyToEach } from "#http/bulk-actions.ts";
@@ -13,7 +15,7 @@ export function takeBackTopUps(
   { by, language }: Omit<ActRequest, "id">,
 ): Promise<BulkResultView> {
   const { accounting } = core;
-  const request = requestCommandId(by.name, key);
+  const request = requestCommandId(callerNameOf(by), key);
   const takeBack = async (user: UserId, payment: CommandId): Promise<Refusal | undefined> => {
     const reversal = { by, id: undoIdOf(payment), user, reason };
     const outcome = await accounting.execute({ name: "take-back-top-up", payment, ...reversal });

@@ -1,5 +1,6 @@
 // Claims a new box for its first administrator.
 
+import { type Actor, actorOfUser, signatureOf } from "#domain/access/actor.ts";
 import { openNetworks } from "#domain/access/place-networks.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
@@ -26,10 +27,11 @@ export async function claimBox(
   const { login, name, language } = request;
   const password = await hashChosenPassword(context.secrets, request.password, { login, name });
   if (isRefusal(password)) return password;
+  const id = uuidv7(context.clock.now(), context.random) as UserId;
   const user = await context.accounting.execute({
     name: "claim-box",
-    by: { kind: "operator", name: login },
-    user: uuidv7(context.clock.now(), context.random) as UserId,
+    by: actorOfUser("operator", { id, login }),
+    user: id,
     login,
     displayName: name,
     password,
@@ -38,14 +40,15 @@ export async function claimBox(
   if (isRefusal(user)) return user;
   await context.setup.done();
   await context.firstRun.begin();
-  await stopPresumingSenders(context, request);
+  await stopPresumingSenders(context, request, actorOfUser("operator", user));
   return user;
 }
 
 /** Turns on strict senders, and makes a new place believe no bare user name. One that has a queue keeps its names. */
 async function stopPresumingSenders(
   context: FirstRunContext,
-  { login, asksNetworks }: ClaimRequest,
+  { asksNetworks }: ClaimRequest,
+  by: Actor,
 ): Promise<void> {
   const { accounting, settings, config, log } = context;
   const warnIfRefused = (outcome: object | undefined): void => {
@@ -54,11 +57,10 @@ async function stopPresumingSenders(
   const strict = "people.strictSenders";
   if (settings.list().some(({ name, source }) => name === strict && source === "default"))
     warnIfRefused(
-      await changeSettings(context, { values: { [strict]: "true" }, by: login }, config.language),
+      await changeSettings(context, { values: { [strict]: "true" }, ...signatureOf(by) }, config.language),
     );
   if (!asksNetworks || accounting.query({ name: "queues" }).length > 0) return;
   const networks = accounting.query({ name: "establishment" })?.networks ?? openNetworks;
   const description = { networks: { loginsElsewhere: false, ...networks } };
-  const by = { kind: "operator", name: login } as const;
   warnIfRefused(await accounting.execute({ name: "set-establishment", by, description }));
 }

@@ -40,7 +40,7 @@ export async function setUpFirstTerminal(
     if (!found) return { terminal: place.name, restarts: false };
     const { driver, vendorId, productId, serialNumber, port } = found;
     const device = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
-    const outcome = await addTerminalDevice(context, { terminal: place.name, by: by.name, language }, device);
+    const outcome = await addTerminalDevice(context, { terminal: place.name, by, language }, device);
     return isRefusal(outcome) ? outcome : { terminal: place.name, restarts: false };
   }
   const known = context.accounting.query({ name: "terminals" }).find(({ name }) => name === reader);

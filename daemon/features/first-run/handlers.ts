@@ -1,5 +1,7 @@
 // The API handlers of the first-run feature.
+
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { kindOf } from "#domain/boxes/establishment.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, notFound, refuse } from "#domain/refusal.ts";
@@ -91,7 +93,7 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
     if (isRefusal(user)) return user;
     const session = await openSession(context, user, browser);
     if (isRefusal(session)) return session;
-    const made = await makeRecoveryCode(context, user, { kind: "user", name: user.login });
+    const made = await makeRecoveryCode(context, user, actorOfUser("user", user));
     return isRefusal(made) ? session : { ...session, recoveryCode: made.code };
   },
 

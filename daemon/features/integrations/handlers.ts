@@ -34,15 +34,15 @@ export const handlers: Handlers<typeof routes, IntegrationsContext> = {
 
   // Large operations that need a second administrator's approval.
 
-  "GET /api/v1/approvals": ({ accounting, clock }) => ({
+  "GET /api/v1/approvals": ({ accounting, clock }, { by }) => ({
     rule: toRuleView(accounting.query({ name: "approval-rule" })),
     acts: accounting
       .query({ name: "large-acts" })
-      .map((act) => buildApprovalView(accounting, act, clock.now())),
+      .map((act) => buildApprovalView(accounting, act, by, clock.now())),
   }),
 
   "PUT /api/v1/approvals": {
-    measure: (core, { body, by }) => measureRuleChange(core, body, by.name),
+    measure: (core, { body, by }) => measureRuleChange(core, body, by),
     handle: async ({ accounting }, { body, by }) => {
       const rule = await accounting.execute({ name: "set-approval-rule", by, rule: body });
       return isRefusal(rule) ? rule : toRuleView(rule);
@@ -56,7 +56,7 @@ export const handlers: Handlers<typeof routes, IntegrationsContext> = {
       act: params.act,
       approved: body.approved,
     });
-    return isRefusal(judged) ? judged : buildApprovalView(accounting, judged, clock.now());
+    return isRefusal(judged) ? judged : buildApprovalView(accounting, judged, by, clock.now());
   },
 
   // Create, list, test and remove webhooks.

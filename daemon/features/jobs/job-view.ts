@@ -1,5 +1,7 @@
 // Jobs, live and ended, as the API shows them.
+
 import type { Core } from "#core.ts";
+import { isProgram } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { copiesOf, passThroughFormats, type Tally, tallyOfCopy } from "#domain/jobs/document.ts";
@@ -197,11 +199,15 @@ export const buildEndedJobView = (core: Core, row: JobRow, language: Language): 
   ...describeDoubt(core, row, language),
 });
 
+/** A row that has lost its logins still says that its owner released it, since both are empty. */
+const isByOwner = ({ by, user, login }: Pick<JobRow, "by" | "user" | "login">): boolean =>
+  by.user === undefined ? by.name === login && !isProgram(by) : by.user === user;
+
 /** Names who printed a job, unless its owner or the box did. Copies and logged prints have no release. */
 export function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobView, "releasedBy"> {
-  const { by, login, at } = row;
+  const { by, at } = row;
   const isReleased = row.reservation !== undefined && row.service === undefined;
-  return isReleased && by.kind !== "box" && by.name !== login
+  return isReleased && by.kind !== "box" && !isByOwner(row)
     ? { releasedBy: nameAuthor(core, by, at, language) }
     : {};
 }
@@ -260,13 +266,13 @@ const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
 /** Returns who deleted or stopped the job, or who released it on the owner's behalf. */
 function endedBy(
   core: Pick<Core, "accounting">,
-  row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login" | "at">,
+  row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "user" | "login" | "at">,
 ): Pick<JobView, "by" | "byName"> {
-  const { ended, impressions, by, login } = row;
-  const releaser = by.kind === "user" && by.name !== login ? by : undefined;
+  const { ended, impressions, by } = row;
+  const releaser = by.kind === "user" && !isByOwner(row) ? by : undefined;
   const actor = ended === "canceled" && impressions === 0 ? by : (stopperOf(row) ?? releaser);
   if (actor === undefined || actor.kind === "box") return {};
-  return { by: actor.name, ...byNameOf(core, { by: actor.name, at: row.at }) };
+  return { by: actor.name, ...byNameOf(core, actor, row.at) };
 }
 
 export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {

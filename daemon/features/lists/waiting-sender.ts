@@ -1,22 +1,27 @@
 // Remembers who left work for later, so that a new key or user with the same name does not inherit it.
 import type { Accounting } from "#accounting.ts";
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, keyNameOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
+import type { UserId } from "#domain/ids.ts";
 
 type Queries = Pick<Accounting, "query">;
 
-export interface WaitingSender extends Actor {
-  /** Which key or user had the name. Absent for a program and for the box. */
+export interface WaitingSender extends Pick<Actor, "kind" | "name"> {
+  /** The person's id or the key's hash. Absent for a program and for the box. */
   readonly identity?: string;
 }
 
-export const rememberSender = (accounting: Queries, by: Actor): WaitingSender =>
-  by.kind === "operator"
-    ? { ...by, ...defined({ identity: accounting.query({ name: "actor-identity", actor: by.name }) }) }
-    : by;
+const findKeyHash = (accounting: Queries, by: Actor): string | undefined =>
+  accounting.query({ name: "api-keys" }).find(({ name }) => name === keyNameOf(by))?.hash;
 
-/** Returns in whose name the work is done now: nobody's, with no rights, if the name has changed hands. */
-export function recallSender(accounting: Queries, { kind, name, identity }: WaitingSender): Actor {
-  const current = kind === "operator" ? accounting.query({ name: "actor-identity", actor: name }) : undefined;
-  return { kind, name: current === undefined || current === identity ? name : "" };
+export const rememberSender = (accounting: Queries, { user, ...by }: Actor): WaitingSender => ({
+  ...by,
+  ...defined({ identity: user ?? findKeyHash(accounting, by) }),
+});
+
+/** Returns in whose name the work is done now: nobody's, with no rights, if the key was replaced. */
+export function recallSender(accounting: Queries, { identity, ...by }: WaitingSender): Actor {
+  if (keyNameOf(by) !== undefined) return findKeyHash(accounting, by) === identity ? by : { ...by, name: "" };
+  const user = identity as UserId | undefined;
+  return accounting.query({ name: "present-actor", by: { ...by, ...defined({ user }) } });
 }

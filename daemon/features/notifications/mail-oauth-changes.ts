@@ -1,6 +1,8 @@
 // Tries, saves and ends mail through Microsoft 365 or Google.
+
 import { type Config, listChangedValues } from "#config/index.ts";
 import type { Core } from "#core.ts";
+import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { changeSettings } from "#http/change-settings.ts";
 import { CloudTokens } from "#runtime/clouds/cloud-tokens.ts";
@@ -16,7 +18,7 @@ import { withOAuth, withoutOAuth } from "./mail-oauth-setup.ts";
 import type { MailTrialResult, OAuthSetup, OAuthTrialView } from "./routes/mail-oauth.ts";
 
 interface Asker {
-  readonly by: { readonly name: string };
+  readonly by: Actor;
   readonly language: Language;
 }
 
@@ -43,12 +45,12 @@ export async function saveOAuthSetup(
   // A secret that was typed is a change even if it is the saved one: it may then serve other mailboxes.
   const typed = setup.secret === undefined ? {} : { [oauthSecret]: setup.secret };
   const values = { ...listChangedValues(core.config, planned), ...typed };
-  return changeSettings(core, { values, by: asker.by.name }, asker.language);
+  return changeSettings(core, { values, ...signatureOf(asker.by) }, asker.language);
 }
 
 export function endOAuthSetup(core: Core, { by, language }: Asker): Promise<Refusal | undefined> {
   const values = listChangedValues(core.config, withoutOAuth(core.config));
-  return changeSettings(core, { values, by: by.name }, language);
+  return changeSettings(core, { values, ...signatureOf(by) }, language);
 }
 
 export const buildTrialMail = (to: string, language: Language): Mail => ({

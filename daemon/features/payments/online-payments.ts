@@ -1,9 +1,11 @@
 // Online payments: sends users to a provider's checkout page, handles the provider's notifications and polls
 // all open payments. Observer (non-voting) boxes do not have the providers' credentials, so they delegate
 // this work to a voting box.
+
 import { join } from "node:path";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { type ContractName, type PaymentId, paymentId, type UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -415,7 +417,7 @@ export class OnlinePayments {
     );
     if (same?.page !== undefined) return { payment: same.id, page: same.page };
     if (open.length >= maxOpenPayments) return refuse("payments-open");
-    const by: Actor = { kind: "user", name: user.login };
+    const by = actorOfUser("user", user);
     const until = now + provider.openMs;
     const payment = {
       id: paymentId(uuidv7(now, random)),

@@ -1,6 +1,7 @@
 // Applies a bulk action to users.
 
 import type { Core } from "#core.ts";
+import { isUser } from "#domain/access/actor.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { includesGroup, subtractGroups } from "#domain/people/group-nesting.ts";
@@ -61,7 +62,7 @@ async function actOnUser(
 ): Promise<object | Refusal> {
   const { accounting } = core;
   // Administrators may not close their own account, which would lock them out.
-  if (action.act === "close" && by.name === user.login) return refuse("account-authorization-failed");
+  if (action.act === "close" && isUser(by, user)) return refuse("account-authorization-failed");
   if (action.act === "close") return user.closed ? user : closeUser(core.accounting, user, by, action.reason);
   if (user.closed) return refuse("account-closed");
   if (action.act === "top-up" || action.act === "adjust") {

@@ -1,5 +1,6 @@
 // When an unknown card is tapped at a terminal, offers it to the user who signs in there right afterwards.
 // Once that user shows it again, the card is theirs on all boxes, and replaces their other cards unless they keep them.
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
 import { isCardValid, type User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
@@ -103,7 +104,10 @@ export class CardBinding {
   ): Promise<User | Refusal | undefined> {
     if (this.#findOffer(terminal, id)?.number !== number) return undefined;
     this.forget(terminal);
-    return addCard(this.#parts, { id }, { kind: "user", name: login }, { number, replace: !keepsOldCards });
+    return addCard(this.#parts, { id }, actorOfUser("user", { id, login }), {
+      number,
+      replace: !keepsOldCards,
+    });
   }
 
   #findOffer(terminal: TerminalName, user: UserId): Offer | undefined {

@@ -9,6 +9,7 @@ import {
   SignInAttempts,
 } from "#access/sign-in-rate-limit.ts";
 import type { Config } from "#config/index.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import { isLogin, normalizeEmail, normalizeLogin } from "#domain/people/login.ts";
@@ -144,7 +145,7 @@ export class Registration {
     if (accounting.query({ name: "user-by-mailbox", email })) return taken;
     const day = Math.floor(clock.now() / dayMs);
     const user = uuidv7(clock.now(), random) as UserId;
-    const by = { kind: "user", name: login } as const;
+    const by = actorOfUser("user", { id: user, login });
     const { group } = config.registration;
     const groups = group === "" ? {} : { groups: [group] };
     const created = await accounting.execute({

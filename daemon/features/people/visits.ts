@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { type AttemptParts, listAddressCounts, SignInAttempts } from "#access/sign-in-rate-limit.ts";
 import type { Config } from "#config/index.ts";
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { countOf } from "#domain/access/sign-in-lockout.ts";
 import { listSitesOfBox } from "#domain/boxes/cut-plan.ts";
 import { defined } from "#domain/defined.ts";
@@ -128,7 +129,7 @@ export class Visits {
     const user = id ?? (uuidv7(clock.now(), random) as UserId);
     const login = `visit-${randomDigits(random, loginDigits)}`;
     const identity = {
-      by: { kind: "user", name: login },
+      by: actorOfUser("user", { id: user, login }),
       user,
       login,
       displayName: say(config.language, "visit.name"),

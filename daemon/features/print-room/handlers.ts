@@ -1,6 +1,7 @@
 // Handlers for the print room's settings and orders.
 
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { OrderId, PrinterName } from "#domain/ids.ts";
 import { noPrintRoom, type PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
@@ -45,7 +46,7 @@ export const handlers: Handlers<typeof routes, PrintRoomContext> = {
   },
 
   "GET /api/v1/me/order-trial": async (core, { me, query, language }) => {
-    const tried = await placeOrder(rehearse(core), me, query, { kind: "user", name: me.login });
+    const tried = await placeOrder(rehearse(core), me, query, actorOfUser("user", me));
     if (!isRefusal(tried)) return {};
     return tried.refused === "no-such-thing" ? tried : { refusal: toRefusalView(core, tried, language) };
   },

@@ -83,7 +83,7 @@ export async function eraseFromSettings(
     )
       log.warn("the settings file given with --config names an erased person", { setting: name });
   }
-  await settings.forgetAuthors((login, at) => erased.isLogin(login, at));
+  await settings.forgetAuthors((by, at) => erased.isActor(by, at));
   await editRefusedSettings(data, (text) => erased.cutOutOf(text, undatedAt, "typed"));
 }
 

@@ -47,7 +47,7 @@ export async function eraseFromHeldRequests(
     const stored = await loadStoredAct(core, id);
     if (!stored) continue;
     // The state's clean-up refuses a request of an erased person. The audit row of a refusal would name them.
-    if (!erased.isLogin(stored.call.by.name, at)) {
+    if (!erased.isActor(stored.call.by, at)) {
       if (!(await namesErased(stored, erased, at, clock))) continue;
       await accounting.execute({
         name: "judge-act",

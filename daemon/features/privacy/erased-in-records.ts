@@ -1,6 +1,8 @@
 // Takes erased people out of any record, in the state, in memory or in a file. It goes by the names of fields, so
 // a new record that has a `by`, a `title`, a `note` or the like is covered without being listed.
+
 import type { ErasedPeople, TextKind } from "#books/index.ts";
+import { signerOf } from "#domain/access/actor.ts";
 import type { UserId } from "#domain/ids.ts";
 
 /**
@@ -81,7 +83,7 @@ const isTextKind = (kind: FieldKind | undefined): kind is TextKind =>
 
 function cleanText(text: string, { erased, at, kind, isOwn }: Place): string {
   // Only logins count here: an erased person's name, such as "Martin", can be somebody else's login.
-  if (kind === "login") return erased.isLogin(text, at) ? "" : text;
+  if (kind === "login") return erased.isActor(signerOf({ by: text }), at) ? "" : text;
   if (!isTextKind(kind)) return text;
   return isOwn ? "" : erased.cutOutOf(text, at, kind);
 }
@@ -100,10 +102,12 @@ function cleanObject(record: Readonly<Record<string, unknown>>, outer: Place): o
     if (field === "name" && isActor) return "login";
     return [fields, usualFields].find((kinds) => Object.hasOwn(kinds, field))?.[field];
   };
-  return Object.fromEntries(
-    Object.entries(record).map(([field, part]) => [
-      field,
-      cleanValue(part, { erased, fields, at, isOwn, kind: kindOf(field) }),
-    ]),
-  );
+  const cleanField = (field: string, part: unknown): unknown => {
+    const kind = kindOf(field);
+    // The id of whoever acted stands beside their login: `user` in an actor, `byUser` beside `by`.
+    const id = kind === "login" && (field === "name" ? user : record[`${field}User`]);
+    if (id) return erased.has(id as UserId, at) ? "" : part;
+    return cleanValue(part, { erased, fields, at, isOwn, kind });
+  };
+  return Object.fromEntries(Object.entries(record).map(([field, part]) => [field, cleanField(field, part)]));
 }

@@ -1,11 +1,18 @@
 // Removes erased people from the records of the replicated state that are not their own: the rules and
 // vouchers that they made, the receipts that they gave, notes that mention them.
+
 import { isDeepStrictEqual } from "node:util";
 import type { BoxAccounting } from "#accounting.ts";
 import { ErasedPeople } from "#books/index.ts";
-import type { LargeAct } from "#domain/access/approval.ts";
+import { type LargeAct, requesterOf } from "#domain/access/approval.ts";
 import type { StoredSettings } from "#domain/boxes/stored-settings.ts";
 import type { UserId } from "#domain/ids.ts";
+import {
+  approverOf,
+  listConditionPeople,
+  type NamedPerson,
+  withConditionPeople,
+} from "#domain/limits/people-in-rules.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import type { Erasure } from "#domain/people/erasure.ts";
 import { type MailOrder, mailWays } from "#domain/reports/mail-queue.ts";
@@ -29,7 +36,7 @@ const unusualFields = Object.entries<FieldKinds>({
   "/q/factor/": { name: "label" },
   "/q/issuer/": { name: "label" },
   "/q/job/": jobFields,
-  "/q/large-acts": { login: "login", subject: "record" },
+  "/q/large-acts": { by: "keywords", login: "login", subject: "record" },
   "/q/mail-order/mail/": messageFields,
   "/q/mail-order/push/": messageFields,
   "/q/mail-orders": messageFields,
@@ -126,8 +133,9 @@ export function withoutErasedInSetting(
 
 /** Refuses a request that waits for approval, if an erased person made it or is its subject. */
 function withoutErasedInAct(act: LargeAct, erased: ErasedPeople): LargeAct {
-  const isVoid = act.state === "waiting" && (erased.has(act.user, act.at) || erased.isLogin(act.by, act.at));
-  return isVoid ? { ...act, state: "refused" } : act;
+  const isTheirs = erased.isActor(requesterOf(act), act.at);
+  const isVoid = act.state === "waiting" && (isTheirs || erased.has(act.user, act.at));
+  return { ...act, ...(isTheirs && { by: "" }), ...(isVoid && { state: "refused" }) };
 }
 
 /**
@@ -135,15 +143,16 @@ function withoutErasedInAct(act: LargeAct, erased: ErasedPeople): LargeAct {
  * without its logins it would apply to everybody. A rule that asked them for approval refuses instead.
  */
 export function withoutErasedInRules(book: RuleBook, erased: ErasedPeople, at: number): RuleBook {
+  const isErased = ({ login, user }: NamedPerson): boolean =>
+    user ? erased.has(user, at) : erased.isLogin(login, at);
   const rules = book.rules.flatMap((stored): Rule[] => {
     const { when, action } = stored;
-    const approver = action.do === "approve" ? action.approver : undefined;
-    const isAsked = approver?.kind === "person" && erased.isLogin(approver.name, at);
-    const rule: Rule = isAsked ? { ...stored, action: { do: "refuse" } } : stored;
+    const approver = approverOf(stored);
+    const rule: Rule = approver && isErased(approver) ? { ...stored, action: { do: "refuse" } } : stored;
     if (action.do === "mail" && erased.isMentionedIn(action.to, at)) return [];
-    const logins = when.logins?.filter((login) => !erased.isLogin(login, at));
-    if (!logins || logins.length === when.logins?.length) return [rule];
-    return logins.length === 0 ? [] : [{ ...rule, when: { ...when, logins } }];
+    const people = listConditionPeople(rule).filter((person) => !isErased(person));
+    if (people.length === (when.logins?.length ?? 0)) return [rule];
+    return people.length === 0 ? [] : [withConditionPeople(rule, people)];
   });
   if (!book.namedAt) return { ...book, rules };
   const named = Object.entries(book.namedAt).filter(([login]) => !erased.isLogin(login, at));

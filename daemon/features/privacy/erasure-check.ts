@@ -1,5 +1,5 @@
 // Checks a request to erase a person before anything is deleted.
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, isUser } from "#domain/access/actor.ts";
 import type { User } from "#domain/people/user.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { noSuchUser } from "#http/find-user.ts";
@@ -12,7 +12,7 @@ export function checkErasure(user: User, login: string, by: Actor): Refusal | un
   const typed = login.normalize("NFC").toLowerCase();
   if (user.login !== typed && user.id !== typed) return noSuchUser(login);
   // An administrator cannot erase their own account.
-  if (by.kind === "operator" && by.name === user.login && !user.closed)
+  if (by.kind === "operator" && isUser(by, user) && !user.closed)
     return refuse("still-in-use", { kind: "user", name: user.login });
   return undefined;
 }

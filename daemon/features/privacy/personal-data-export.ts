@@ -351,7 +351,7 @@ function ledgerTables(
           date(row.at),
           say(language, labelOf(row)),
           row.title ?? describeStoredReason(language, row.reason ?? ""),
-          nameActor(language, { by: row.by.name }),
+          row.by.user ? row.by.name : nameActor(language, { by: row.by.name }),
           amountOf(amount),
           amountOf(balance),
         ]),

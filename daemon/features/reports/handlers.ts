@@ -1,5 +1,6 @@
 // The API handlers of the reports feature.
 
+import { identityOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, notFound } from "#domain/refusal.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
@@ -90,15 +91,17 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   // Files of reports that are made in the background: started, listed and downloaded.
 
-  "GET /api/v1/report-files": ({ backgroundFiles }, { by }) => ({ files: backgroundFiles.list(by.name) }),
+  "GET /api/v1/report-files": ({ backgroundFiles }, { by }) => ({
+    files: backgroundFiles.list(identityOf(by)),
+  }),
 
   "POST /api/v1/report-files": async (context, { body: { report, as, query = {} }, by, language }) => {
     const file = await prepareReportFile(context, report, query, { as, language });
-    return isRefusal(file) ? file : context.backgroundFiles.start(file, by.name);
+    return isRefusal(file) ? file : context.backgroundFiles.start(file, identityOf(by));
   },
 
   "GET /api/v1/report-files/{file}": ({ backgroundFiles }, { params, by }) =>
-    backgroundFiles.find(params.file, by.name) ?? notFound("report", params.file),
+    backgroundFiles.find(params.file, identityOf(by)) ?? notFound("report", params.file),
 
   // Set which reports are mailed to whom.
 

@@ -3,6 +3,7 @@
 
 import type { TimelineQuery, TimelineRow } from "#books/index.ts";
 import type { Core } from "#core.ts";
+import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, userAccount } from "#domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
@@ -54,9 +55,7 @@ export async function readTimeline(
   return {
     login: user.login,
     name: user.name,
-    entries: [...live, ...ledgerEntries.map((entry) => ({ ...entry, ...byNameOf(context, entry) }))].sort(
-      (a, b) => b.at - a.at,
-    ),
+    entries: [...live, ...ledgerEntries].sort((a, b) => b.at - a.at),
     ...(moreLive > 0 ? { moreLive } : {}),
     ...(rows.length > limit && last ? { next: last.seq } : {}),
   };
@@ -154,16 +153,21 @@ function buildLedgerEntry(
   if (row.kind === "job") return buildEndedJobEntry(context, user, row, language);
   return row.kind === "attempt"
     ? buildAttemptEntry(context, user, row, language)
-    : buildMoneyEntry(user, row, language);
+    : buildMoneyEntry(context, user, row, language);
 }
 
 /**
- * Returns the `by` field of an entry in a user's timeline: the name of whoever acted. The field is left out
+ * Returns the fields of an entry in a user's timeline that name whoever acted. They are left out
  * if the actor was a box or the user themselves. An empty actor name also means the user, because that is how
  * ledger rows about print attempts record them.
  */
-const buildActorField = (user: User, { kind, name }: Actor): Pick<TimelineEntry, "by"> =>
-  kind === "box" || name === user.login || name === "" ? {} : { by: name };
+const buildActorFields = (
+  core: Core,
+  user: User,
+  by: Actor,
+  at: number,
+): Pick<TimelineEntry, "by" | "byName"> =>
+  by.kind === "box" || by.name === "" || isUser(by, user) ? {} : { by: by.name, ...byNameOf(core, by, at) };
 
 function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Language): TimelineEntry {
   const { id, at, job, title, printer, service, impressions, expected, charged, reason } = row;
@@ -193,7 +197,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
     job,
     number: formatQualifiedNumber(core, row),
     title,
-    ...(by ? buildActorField(user, by) : {}),
+    ...(by ? buildActorFields(core, user, by, at) : {}),
     ...defined({ printer, service: service === "print" ? undefined : service }),
     ...toPartsField(core, user.id, row, language),
     ...(hasPrinted ? { impressions, price: charged } : {}),
@@ -232,7 +236,7 @@ function buildAttemptEntry(
     id,
     at,
     state: refusal ? "refused" : "stopped",
-    ...buildActorField(user, row.by),
+    ...buildActorFields(context, user, row.by, at),
     ...(jobRecord && jobId
       ? { job: jobId, number: formatQualifiedNumber(context, jobRecord), title: jobRecord.title }
       : {}),
@@ -243,7 +247,7 @@ function buildAttemptEntry(
   };
 }
 
-function buildMoneyEntry(user: User, row: MoneyRow, language: Language): TimelineEntry {
+function buildMoneyEntry(core: Core, user: User, row: MoneyRow, language: Language): TimelineEntry {
   const { id, at, kind, legs, by, job } = row;
   const amount = legs.find(({ account }) => account === userAccount(user.id))?.amount ?? 0;
   return {
@@ -251,7 +255,7 @@ function buildMoneyEntry(user: User, row: MoneyRow, language: Language): Timelin
     at,
     state: kind === "charge" || (kind === "top-up" && amount < 0) ? "adjustment" : kind,
     amount,
-    ...buildActorField(user, by),
+    ...buildActorFields(core, user, by, at),
     ...defined({
       job,
       sentence: describeMovementReason(language, row),

@@ -1,5 +1,5 @@
 // Shows and changes the establishment, together with the settings that follow from its description.
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
 import { defined } from "#domain/defined.ts";
@@ -35,7 +35,7 @@ export function buildEstablishmentView(context: SettingsContext): EstablishmentV
 export async function changeEstablishment(
   context: SettingsContext,
   { name: title, subtitle, logo: file, version, kind, presets = true, ...fields }: EstablishmentChange,
-  by: Actor & { readonly name: string },
+  by: Actor,
   language: Language,
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
@@ -54,7 +54,7 @@ export async function changeEstablishment(
   });
   if (isRefusal(calendar)) return calendar;
   const set = (setting: string, text: string): Promise<Refusal | undefined> =>
-    changeSettings(context, { values: { [setting]: text }, by: by.name }, language);
+    changeSettings(context, { values: { [setting]: text }, ...signatureOf(by) }, language);
 
   const formerDefault = config.language;
   const newDefault = toFullLanguage(described.languages?.[0] ?? formerDefault);

@@ -1,4 +1,5 @@
 // The API handlers of the settings feature.
+import { signatureOf } from "#domain/access/actor.ts";
 import { findNamedBox } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -44,7 +45,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
   }),
 
   "PUT /api/v1/place": async (context, { body, by }) => {
-    const changed = await context.locale.change(body, { by: by.name, accounting: context.accounting });
+    const changed = await context.locale.change(body, { ...signatureOf(by), accounting: context.accounting });
     return isRefusal(changed) ? changed : { restarts: changed.restarts };
   },
 
@@ -62,7 +63,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
       if (isRefusal(meant)) return meant;
       const refused =
         checkNewProxies(context, change.values, browser) ??
-        (await changeSettings(context, { ...change, ...meant, by: by.name }, language));
+        (await changeSettings(context, { ...change, ...meant, ...signatureOf(by) }, language));
       return refused ?? buildSettingsView(context, language, meant.box);
     },
   },
@@ -73,7 +74,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
       const { sharedSettings, accounting } = context;
       const meant = findMeantBox(context, box);
       if (isRefusal(meant)) return meant;
-      const refused = await sharedSettings.choose(setting, { ...meant, by: by.name, accounting });
+      const refused = await sharedSettings.choose(setting, { ...meant, ...signatureOf(by), accounting });
       return refused ?? buildSettingsView(context, language);
     },
   },

@@ -1,5 +1,7 @@
 // Changes the language, currency and time zone of the site.
+
 import type { Config } from "#config/index.ts";
+import type { Signed } from "#domain/access/actor.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { BoxSettings, SettingsChange } from "#settings/layered-settings.ts";
@@ -53,6 +55,6 @@ export interface LocaleService {
    */
   change(
     place: { readonly language: string; readonly currency: string; readonly zone: string },
-    asker: Pick<SettingsChange, "by" | "accounting">,
+    asker: Pick<SettingsChange, keyof Signed | "accounting">,
   ): Promise<Refusal | { readonly restarts: boolean }>;
 }

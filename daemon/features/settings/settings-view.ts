@@ -1,6 +1,8 @@
 // Settings as the API shows them.
+
 import { commonSettings } from "#config/index.ts";
 import type { Core } from "#core.ts";
+import { signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { describeSetting } from "#http/change-settings.ts";
@@ -29,7 +31,9 @@ export async function buildSettingsView(
       const { changed, ...view } = buildSettingView(state, language);
       if (state.source !== "file" && sharedSettings.isOverridden(state.name, box))
         view.override = isDecidedBySite(state.name) ? "unused" : "in-force";
-      return changed ? { ...view, changed: { ...changed, ...byNameOf(core, changed) } } : view;
+      return changed
+        ? { ...view, changed: { ...changed, ...byNameOf(core, signerOf(changed), changed.at) } }
+        : view;
     }),
     boxes: sharedSettings.state.members.map(({ id, name }) => ({ id, name, here: id === core.box })),
     differences: listDifferenceViews(core, language),

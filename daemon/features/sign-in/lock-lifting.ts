@@ -1,6 +1,6 @@
 // Lifts locks at an administrator's request, and logs who did.
 import type { Core } from "#core.ts";
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import type { LockKind } from "#domain/access/sign-in-lockout.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
@@ -15,7 +15,7 @@ interface Requester {
 
 const describeLifting = ({ by, address }: Requester): SecurityEvent => ({
   kind: "lock-lifted",
-  by: by.name,
+  ...signatureOf(by),
   ...(address === "" ? { way: "socket" } : { way: "web", address }),
 });
 

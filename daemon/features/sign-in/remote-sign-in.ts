@@ -4,6 +4,7 @@
 
 import type { Accounting } from "#accounting.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "#boxes/voters/voter-calls.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
@@ -109,7 +110,7 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
     if (refused) return { body: refused };
     const unspent = link === undefined ? undefined : await spendSlipLink(accounting, user);
     if (unspent) return { body: unspent };
-    const by = { kind: "user", name: user.login } as const;
+    const by = actorOfUser("user", user);
     const opened = { hash, address, agent, ...defined({ oldest }), ...proof };
     return { body: await accounting.execute({ name: "open-session", by, user: user.id, ...opened }) };
   });

@@ -1,6 +1,7 @@
 // Opens, ends and presents the sessions of browsers.
 
 import type { Core } from "#core.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import { opens, rolesOf, withRolesOpenedBy } from "#domain/access/credential-trust.ts";
 import { permissionsOf } from "#domain/access/role-permissions.ts";
 import { isSessionExpired, mustChoosePassword } from "#domain/access/session-lifetime.ts";
@@ -61,7 +62,7 @@ export async function openSession(
   const oldest =
     sessions.find((session) => isSessionExpired(session, now)) ??
     (sessions.length >= maxSessionsPerUser ? sessions[0] : undefined);
-  const by: Actor = { kind: "user", name: user.login };
+  const by = actorOfUser("user", user);
   const session = {
     hash: id,
     address: browser.address,

@@ -1,6 +1,8 @@
 // Draws and checks the first password and the link of a slip. Both are random and long, so a keyed hash protects
 // them, and thousands take no time.
+
 import type { Accounting } from "#accounting.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { UserId } from "#domain/ids.ts";
 import { firstPasswordPrefix } from "#domain/people/slip.ts";
 import type { User } from "#domain/people/user.ts";
@@ -62,7 +64,7 @@ export async function spendSlipLink(
   accounting: Pick<Accounting, "execute">,
   { id, login, slip }: User,
 ): Promise<Refusal | undefined> {
-  const by = { kind: "user", name: login } as const;
+  const by = actorOfUser("user", { id, login });
   const spent = await accounting.execute({ name: "spend-slip-link", by, user: id, link: slip?.link ?? "" });
   return isRefusal(spent) ? spent : undefined;
 }

@@ -1,7 +1,7 @@
 // Adds, changes and removes the devices of a terminal, which are entries in the settings of this box.
 
 import type { Core } from "#core.ts";
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import { buildDeviceNames } from "#domain/printers/device-name.ts";
@@ -38,7 +38,7 @@ export function readTerminalSettings({ settings }: Core): readonly TerminalSetti
 
 export interface DeviceChange {
   readonly terminal: TerminalName;
-  readonly by: string;
+  readonly by: Actor;
   readonly language: Language;
 }
 
@@ -72,7 +72,11 @@ async function changeDevices(
   const others = terminalSettings.filter((each) => each !== own);
   // With its last device, the terminal leaves this box.
   const value = JSON.stringify(changed.devices.length > 0 ? [...others, changed] : others);
-  return (await changeSettings(core, { values: { terminals: value }, by }, language)) ?? { done: true };
+  return (
+    (await changeSettings(core, { values: { terminals: value }, ...signatureOf(by) }, language)) ?? {
+      done: true,
+    }
+  );
 }
 
 export function changeDevice(

@@ -28,7 +28,7 @@ export function collectRests(
     .flatMap(({ reservation: id }) => (id && accounting.query({ name: "reservation", id })) ?? [])
     .filter(mayFinishHere);
   if (prints.length === 0) return undefined;
-  const by = { kind: "user", name: accounting.query({ name: "user", id: user })?.login ?? "" } as const;
+  const by = accounting.query({ name: "present-actor", by: { kind: "user", name: "", user } });
   // The last one first, or it would start at the stopped printer.
   return Promise.allSettled(
     prints.toReversed().map(({ job }) => stops.stop({ job, by, elsewhere: "if-stalled" })),

@@ -1,6 +1,7 @@
 // Finds the receipts of a till, and hands them out on paper or by mail.
 
 import type { Core } from "#core.ts";
+import { signatureOf, signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type RowId, rowId, type TillName, takeBackCommandId } from "#domain/ids.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
@@ -47,7 +48,7 @@ export async function handOutReceipt(
     amount,
     form,
     at,
-    by: nameAuthor(core, { kind: "operator", name: paid.by }, at, language),
+    by: nameAuthor(core, signerOf(paid), at, language),
     balance,
     ...defined({ issuer, vat, moreVat: moreVat && [...moreVat] }),
   };
@@ -78,7 +79,7 @@ function buildReceiptFromRow(
     amount: money(userLeg.amount),
     form: payForms.find((form) => (till.forms?.[form] ?? 0) !== 0) ?? "cash",
     at,
-    by: by.name,
+    ...signatureOf(by),
     balance: money(userLeg.balance ?? 0),
     // The ledger does not record whether the receipt was already handed out, so treat every copy as a
     // duplicate.

@@ -20,7 +20,9 @@ export function listTillLines(
   if (!core.accounting.query({ name: "till", till })) return refuseUnknownTill(till);
   const rows = core.books.tillRows(till, { closings, limit: limit + 1, ...defined({ before }) });
   const page = rows.slice(0, limit);
-  const lines = page.flatMap(toTillLineViews).map((line) => ({ ...line, ...byNameOf(core, line) }));
+  const lines = page.flatMap((row) =>
+    toTillLineViews(row).map((line) => ({ ...line, ...byNameOf(core, row.by, row.at) })),
+  );
   return {
     lines: closings ? withDifferences(core, till, lines) : lines,
     ...(rows.length > limit ? defined({ next: page.at(-1)?.id }) : {}),

@@ -1,6 +1,7 @@
 // Converts tills, their receipts and their journal lines to the form that the API returns.
 
 import type { Core } from "#core.ts";
+import { signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { TillName } from "#domain/ids.ts";
 import type { MoneyRow, TillRow } from "#domain/money/ledger.ts";
@@ -13,6 +14,7 @@ import {
 } from "#domain/money/till.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { markIfShared } from "#http/operator-scope.ts";
+import { findAuthor } from "#http/person-names.ts";
 import { say } from "#words/index.ts";
 import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
 
@@ -37,7 +39,7 @@ export function buildTillView(
   const { accounting } = core;
   const { open, held, totals, recent } = state;
   const box = accounting.query({ name: "box", id: till.box });
-  const cashier = open && accounting.query({ name: "login-holder", login: open.by, at: open.at });
+  const cashier = open && findAuthor(core, signerOf(open), open.at);
   return {
     name: till.name,
     title: till.title || till.name,

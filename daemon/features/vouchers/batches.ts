@@ -1,5 +1,7 @@
 // Creates batches of vouchers, from new codes or from a file.
+
 import type { Core } from "#core.ts";
+import type { Signed } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { CreditOrigin } from "#domain/money/credit-origin.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -54,7 +56,7 @@ function extractBatchTerms(
 async function addBatch(
   { accounting, secrets, scope }: Core,
   by: Actor,
-  batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">,
+  batch: Omit<VoucherBatch, "count" | "madeAt" | keyof Signed | "ended">,
   newCards: readonly NewCard[],
 ): Promise<VoucherBatch | Refusal> {
   const sorted = newCards.toSorted((a, b) => Number(a.endsAt === undefined) - Number(b.endsAt === undefined));

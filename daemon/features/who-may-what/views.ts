@@ -1,6 +1,7 @@
 // Converts quotas, access rights and print rules to the form that the API returns.
 
 import type { Core } from "#core.ts";
+import { signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import {
@@ -10,9 +11,10 @@ import {
   printerFunctions,
   type Ticks,
 } from "#domain/limits/access-right.ts";
+import { mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { RuleBook } from "#domain/limits/print-rule.ts";
 import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "#domain/limits/quota.ts";
-import { byNameOf, findNameByLogin } from "#http/person-names.ts";
+import { byNameOf, findAuthor, findNameByLogin } from "#http/person-names.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
 import type { Language } from "#words/index.ts";
@@ -114,20 +116,20 @@ export function toRightsRow(group: string, row: GroupRights): RightsRow {
 
 export const toRulesView = (
   core: Pick<Core, "accounting">,
-  { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
+  { rules, version = 1, at, ...signed }: RuleBook = { rules: [], zone: "", version: 0 },
 ): RulesView => ({
-  rules: structuredClone(rules) as unknown as RulesView["rules"],
+  rules: structuredClone(rules.map((rule) => mapPeople(rule, withoutId))) as unknown as RulesView["rules"],
   version,
-  ...defined({ at, by }),
-  ...byNameOf(core, { by, at }),
+  ...defined({ at, by: signed.by }),
+  ...byNameOf(core, signerOf({ by: "", ...signed }), at ?? 0),
 });
 
 /** The administrator of a site or department gets only their own rules, and no author from outside. */
 export function toOwnRulesView(core: Core, book: RuleBook | undefined): RulesView {
-  const { scope, accounting } = core;
+  const { scope } = core;
   if (!scope || !book) return toRulesView(core, book);
   const { by = "", ...unsigned } = book;
-  const isAuthorKnown = accounting.query({ name: "user-by-login", login: by }) !== undefined;
+  const isAuthorKnown = findAuthor(core, signerOf({ ...book, by }), book.at ?? 0) !== undefined;
   const rules = book.rules.filter((rule) => scope.own.hasRule(rule));
   return toRulesView(core, { ...(isAuthorKnown ? book : unsigned), rules });
 }

@@ -1,8 +1,10 @@
 // Handles API requests that were held back because they need a second administrator's approval (the code
 // calls them large acts). Executes those that were approved, and deletes those that were refused or have
 // expired.
+
 import type { Core } from "#core.ts";
-import { isAwaitingApproval, type LargeAct } from "#domain/access/approval.ts";
+import type { Actor } from "#domain/access/actor.ts";
+import { isAwaitingApproval, type LargeAct, requesterOf } from "#domain/access/approval.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Browser } from "../cookies-and-csrf.ts";
@@ -76,13 +78,14 @@ async function executeAct(core: Core, handlers: HandlerTable, act: LargeAct): Pr
   if (!measured || !stored) return notFound("large-act", act.id);
   const { handle, measure } = toEndpoint(handlers[stored.name]!);
   await core.catchUp();
-  const refused = recheckApprovedAct(core, act, stored, await measure?.(core, toCall(measured)));
+  const by = core.accounting.query({ name: "present-actor", by: requesterOf(act) });
+  const refused = recheckApprovedAct(core, act, stored, await measure?.(core, toCall(measured, by)));
   if (refused) return refused;
   // A request without an idempotency key would run twice if the box crashed while executing it. So delete the
   // stored request before executing it, which makes it run at most once.
   if (!("id" in stored.call)) await deleteStoredAct(core, act.id);
-  return (await handle(core, toCall(stored))) as object | Refusal;
+  return (await handle(core, toCall(stored, by))) as object | Refusal;
 }
 
-const toCall = ({ call }: StoredAct): Call<Route> =>
-  ({ ...call, browser: noBrowser, signal: new AbortController().signal }) as Call<Route>;
+const toCall = ({ call }: StoredAct, by: Actor): Call<Route> =>
+  ({ ...call, by, browser: noBrowser, signal: new AbortController().signal }) as Call<Route>;

@@ -1,11 +1,13 @@
 // Holds back an API request that exceeds the limits set in the approval rule, until a second administrator
 // approves it. The code calls such a request a large act.
+
 import { hash } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "#core.ts";
-import { approvalTimeoutMs, type LargeAct } from "#domain/access/approval.ts";
+import { type Actor, isSameActor } from "#domain/access/actor.ts";
+import { approvalTimeoutMs, type LargeAct, requesterOf } from "#domain/access/approval.ts";
 import type { Permission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -69,7 +71,9 @@ export const wasCarriedOut = (core: Core, request: HeldRequest): boolean =>
 function deriveActId({ name, call, list }: HeldRequest): string | undefined {
   const { by, id, params, query, body } = call as Call<Route> & { readonly id?: string };
   const file = list ? [hash("sha256", list, "hex")] : [];
-  return id === undefined ? undefined : hashToActId([name, by, id, params, query, body, ...file]);
+  // Boxes of every version must derive the same id.
+  const caller = { kind: by.kind, name: by.name };
+  return id === undefined ? undefined : hashToActId([name, caller, id, params, query, body, ...file]);
 }
 
 const hashToActId = (parts: unknown): string => hash("sha256", JSON.stringify(parts), "hex").slice(0, 32);
@@ -122,26 +126,29 @@ export async function holdRequest(core: Core, request: HeldRequest, size: ActSiz
 
 async function askApproval(
   { accounting, box }: Core,
-  { call }: HeldRequest,
+  request: HeldRequest,
   id: string,
   { unlimited: _unlimited, needsProof: _proof, ...size }: ActSize,
 ): Promise<Refusal | undefined> {
-  const { by } = call as Call<Route>;
+  const by = senderOf(request);
   const outcome = await accounting.execute({ name: "ask-approval", by, act: { id, box, ...size } });
   return isRefusal(outcome) ? outcome : undefined;
 }
 
-/** The start of the ids of all approvals that were asked for the same request by the same caller. */
-const repeatPrefixOf = (request: HeldRequest): string =>
-  deriveActId({ ...request, call: { ...request.call, id: "" } })!.slice(0, 24);
+/** The start of the ids of all approvals that were asked for the same request under the same name. */
+const repeatPrefixOf = (request: HeldRequest, by: Actor): string =>
+  deriveActId({ ...request, call: { ...request.call, by, id: "" } })!.slice(0, 24);
+
+const senderOf = ({ call }: HeldRequest): Actor => (call as Call<Route>).by;
 
 const findRepeatable = (core: Core, request: HeldRequest, state: LargeAct["state"]): LargeAct | undefined =>
   core.accounting
     .query({ name: "large-acts" })
     .find(
       (act) =>
-        act.id.startsWith(repeatPrefixOf(request)) &&
         act.state === state &&
+        isSameActor(requesterOf(act), senderOf(request)) &&
+        act.id.startsWith(repeatPrefixOf(request, requesterOf(act))) &&
         core.clock.now() < act.at + approvalTimeoutMs,
     );
 
@@ -152,7 +159,7 @@ const findRepeatable = (core: Core, request: HeldRequest, state: LargeAct["state
 export async function holdUntilRepeated(core: Core, request: HeldRequest, size: ActSize): Promise<Refusal> {
   const id =
     findRepeatable(core, request, "waiting")?.id ??
-    `${repeatPrefixOf(request)}-${uuidv7(core.clock.now(), core.random)}`;
+    `${repeatPrefixOf(request, senderOf(request))}-${uuidv7(core.clock.now(), core.random)}`;
   return (await askApproval(core, request, id, { ...size, kind: "key" })) ?? refuse("approval-then-repeat");
 }
 

@@ -1,6 +1,6 @@
 // Checks, just before an approved request is carried out, that it is still what the approver was shown.
 import type { Core } from "#core.ts";
-import { isOverLimit, type LargeAct } from "#domain/access/approval.ts";
+import { isOverLimit, type LargeAct, requesterOf } from "#domain/access/approval.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withUser } from "../find-user.ts";
@@ -22,12 +22,9 @@ export function recheckApprovedAct(
   size: ActSize | undefined,
 ): Refusal | undefined {
   const { accounting } = core;
-  const denied = permission && accounting.query({ name: "operator-refusal", by: call.by, permission });
+  const denied =
+    permission && accounting.query({ name: "operator-refusal", by: requesterOf(act), permission });
   if (denied) return denied;
-  // The sender's login may belong to another person by now.
-  const sender = accounting.query({ name: "user-by-login", login: act.by });
-  if (sender && act.authors?.length && !act.authors.includes(sender.id))
-    return refuse("account-authorization-failed");
   const login = (call.params as PathParams | undefined)?.["login"];
   const named = act.user && login !== undefined ? withUser(core, login, ({ id }) => id) : act.user;
   if (isRefusal(named)) return named;

@@ -16,7 +16,11 @@ import { offeredUse } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, purse, time } from "./shapes.ts";
 
-const actor = z.object({ kind: z.enum(["user", "operator", "box"]), name: z.string() });
+const actor = z.object({
+  kind: z.enum(["user", "operator", "box"]),
+  name: z.string(),
+  user: optionalString.describe("The id of the person who acted. Absent in rows of version 0.5 and earlier."),
+});
 const texts = z.record(z.string(), z.string());
 
 const rowBase = {

@@ -1,4 +1,5 @@
 // Says who makes an IPP request: as the sender of a new job, as a caller, and in the log.
+import { actorOfUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { Job, Sender } from "#domain/jobs/job.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -55,7 +56,7 @@ export const isCallersJob = (call: Call, job: Job, service: CallerLookup): boole
   (call.proven === undefined ? job.sender.named === call.named : job.sender.user === call.proven.id);
 
 /** The actor to record in the log. An unauthenticated user name is followed by the client's IP address. */
-export const actorOfCall = (call: Call): Actor => ({
-  kind: "user",
-  name: call.proven?.login ?? `${call.named === "" ? "anonymous" : call.named} at ${call.connection.address}`,
-});
+export const actorOfCall = ({ proven, named, connection }: Call): Actor =>
+  proven
+    ? actorOfUser("user", proven)
+    : { kind: "user", name: `${named || "anonymous"} at ${connection.address}` };

@@ -56,6 +56,8 @@ export interface SecurityEvent {
   readonly place?: string | undefined;
   /** Who acted, if that is not `user`: the administrator who lifted a lock, or the name of an API key. */
   readonly by?: string | undefined;
+  /** The id of the person whose login is `by`. */
+  readonly byUser?: string | undefined;
   /** What was asked for or locked, as a fixed name: a route's pattern, a command, "account", "reader". */
   readonly what?: string | undefined;
   /** A refusal's code, or the permission that was missing. */
@@ -87,8 +89,20 @@ const maxValueLength = 120;
 
 type Facts = Readonly<Record<string, string | number | undefined>>;
 
-function toFacts({ kind, way, proof, user, address, place, by, what, reason }: SecurityEvent): Facts {
-  const facts = { kind, way, proof, user: user?.id, login: user?.login, by, address, place, what, reason };
+function toFacts({ kind, way, proof, user, address, place, by, byUser, what, reason }: SecurityEvent): Facts {
+  const facts = {
+    kind,
+    way,
+    proof,
+    user: user?.id,
+    login: user?.login,
+    by,
+    byUser,
+    address,
+    place,
+    what,
+    reason,
+  };
   return Object.fromEntries(
     Object.entries(facts).map(([name, value]) => [name, value?.slice(0, maxValueLength)]),
   );

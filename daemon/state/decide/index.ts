@@ -24,6 +24,7 @@ import { checkOperatorPermission, paysOutVoucher } from "./access/operator-permi
 import { checkNamedInReach, checkRowsInReach } from "./access/operator-reach.ts";
 import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
 import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
+import { followPeopleInRules } from "./limits/people-in-rules.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
@@ -111,6 +112,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   recordAccountControl(view, command);
   recordFormerIdentifiers(view);
   recordLoginSpans(view);
+  followPeopleInRules(view);
   recordVisitSites(view);
   recordCredentialSetters(view, command);
   return outcome;

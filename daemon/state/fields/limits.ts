@@ -94,6 +94,7 @@ const conditionFields = Object.fromEntries(
 
 const ruleFields = {
   id: "internal",
+  users: "internal",
   title: { audit: "text", label: "rule.title" },
   off: { audit: "switch", label: "services.off" },
   when: {
@@ -118,6 +119,7 @@ const ruleFields = {
         fields: {
           kind: { audit: "word", words: "rule.approver", label: "rule.approver" },
           name: { audit: "hidden", label: "audit.label.approver" },
+          user: "internal",
         },
       },
       printer: { audit: "printer", label: "rule.field.printers" },
@@ -140,6 +142,7 @@ export const ruleBookFields = {
   zone: "internal",
   at: "internal",
   by: "internal",
+  byUser: "internal",
   version: "internal",
   namedAt: "internal",
 } as const satisfies FieldTable<RuleBook>;

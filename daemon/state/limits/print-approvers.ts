@@ -1,6 +1,7 @@
 // Finds the people who may approve a print.
 
 import type { UserId } from "#domain/ids.ts";
+import { approverOf, type NamedPerson } from "#domain/limits/people-in-rules.ts";
 import { type Approver, isSameApprover } from "#domain/limits/print-approval.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import { entryOf, includesGroup } from "#domain/people/group-nesting.ts";
@@ -30,27 +31,27 @@ const toUncheckedReader = (view: TimedReader): TimedReader => ({
   get: (key) => (view.peek ? view.peek(key) : view.get(key)),
 });
 
-/** A login in the rules means whoever had it at this time. */
+/** In rules without ids, a login means whoever had it at this time. */
 export const findNamingTime = (book: RuleBook | undefined, login: string): number =>
   entryOf(book?.namedAt ?? {}, login) ?? book?.at ?? noSpanEnd;
 
-/** Keeps the approvers who have left as they were meant, so that saving the rules names no newcomer in their place. */
-export function keepNamingTimes(
-  view: TimedReader,
-  rules: readonly Rule[],
-  before: RuleBook,
-): RuleBook["namedAt"] {
+/** Until rules hold ids, their approvers keep their times, so that saving names no newcomer in a leaver's place. */
+export const keepNamingTimes = (rules: readonly Rule[], before: RuleBook): RuleBook["namedAt"] =>
+  Object.fromEntries(
+    rules.flatMap((rule) => {
+      const name = approverOf(rule)?.login;
+      const isKept = name !== undefined && findAsked(before.rules, { kind: "person", name });
+      return isKept ? [[name, findNamingTime(before, name)]] : [];
+    }),
+  );
+
+/** Finds the person whom a rule names as its approver. */
+export function findApprover(view: TimedReader, { login, user }: NamedPerson): User | undefined {
   const records = toUncheckedReader(view);
-  const kept = rules.flatMap(({ action }) => {
-    if (action.do !== "approve" || action.approver.kind !== "person") return [];
-    const { name } = action.approver;
-    const at = findNamingTime(before, name);
-    const id = records.get(keys.login("local", name));
-    const holder = id && records.get(keys.user(id));
-    const isMeant = holder && gotLoginBy(holder, name, at);
-    return !isMeant && asksApprover(before.rules, action.approver) ? [[name, at] as const] : [];
-  });
-  return kept.length > 0 ? Object.fromEntries(kept) : undefined;
+  const id = user ?? records.get(keys.login("local", login));
+  const found = id ? records.get(keys.user(id)) : undefined;
+  const isMeant = found && (user || gotLoginBy(found, login, findNamingTime(view.get(keys.rules), login)));
+  return isMeant ? found : undefined;
 }
 
 function listDepartmentHeads(view: TimedReader, owner: User): User[] {
@@ -90,9 +91,7 @@ export function listApprovers(
 ): readonly User[] {
   switch (approver.kind) {
     case "person":
-      return listOthers(view, owner, [view.get(keys.login("local", approver.name))]).filter((user) =>
-        gotLoginBy(user, approver.name, findNamingTime(view.get(keys.rules), approver.name)),
-      );
+      return listOthers(view, owner, [findApprover(view, { login: approver.name, user: approver.user })?.id]);
     case "group":
       return listOthers(view, owner, candidates).filter((user) =>
         includesGroup(groupsOf(view, user), approver.name),
@@ -105,12 +104,16 @@ export function listApprovers(
 }
 
 /** Whether a person may answer a request: a rule that is on still names them, and the job is not their own. */
-export const mayApprove = (view: TimedReader, approver: Approver, owner: User, user: UserId): boolean =>
-  asksApprover(readRuleBook(view)?.rules.filter(({ off }) => !off) ?? [], approver) &&
-  listApprovers(view, approver, owner, [user]).some(({ id }) => id === user);
+export function mayApprove(view: TimedReader, approver: Approver, owner: User, user: UserId): boolean {
+  const asked = findAsked(readRuleBook(view)?.rules.filter(({ off }) => !off) ?? [], approver);
+  return asked !== undefined && listApprovers(view, asked, owner, [user]).some(({ id }) => id === user);
+}
 
-const asksApprover = (rules: readonly Rule[], approver: Approver): boolean =>
-  rules.some(({ action }) => action.do === "approve" && isSameApprover(action.approver, approver));
+/** Finds an approver as these rules name them. */
+const findAsked = (rules: readonly Rule[], approver: Approver): Approver | undefined =>
+  rules
+    .flatMap(({ action }) => (action.do === "approve" ? action.approver : []))
+    .find((each) => isSameApprover(each, approver));
 
 /** Returns the name by which the owner knows who is asked, or undefined if there is nobody. */
 export function nameApprover(view: TimedReader, approver: Approver, owner: User): string | undefined {
@@ -128,7 +131,7 @@ export function checkApproversExist(
   for (const { action } of rules) {
     if (action.do !== "approve" || action.approver.kind !== "person") continue;
     const { name } = action.approver;
-    if (!asksApprover(earlier, action.approver) && !view.get(keys.login("local", name)))
+    if (!findAsked(earlier, action.approver) && !view.get(keys.login("local", name)))
       return notFound("user", name);
   }
   return undefined;

@@ -1,7 +1,15 @@
 // Reads and stores the print rules. A long list is cut into parts: the book's own record holds the first, and
 // counts the others. The parts are named by the book's version, so an earlier version keeps its own.
+
 import { defined } from "#domain/defined.ts";
+import {
+  listConditionPeople,
+  mapPeople,
+  withConditionPeople,
+  withoutId,
+} from "#domain/limits/people-in-rules.ts";
 import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
+import { isEveryBoxUpdated } from "../feature-levels.ts";
 import { keys, type StoredRuleBook } from "../storage/keys.ts";
 import type { KeyReader, View } from "../storage/transaction-view.ts";
 
@@ -9,6 +17,8 @@ import type { KeyReader, View } from "../storage/transaction-view.ts";
 const partLength = 16_000;
 /** Number of versions that are kept, so that they can be restored. */
 const versionsKept = 20;
+/** Well within what the store takes in one record and in one transaction. */
+const maxLengthWithIds = { rule: 64_000, book: 700_000 };
 
 const listPartKeys = ({ version = 0, moreParts = 0 }: StoredRuleBook) =>
   Array.from({ length: moreParts }, (_, n) => keys.rulePart(version, n + 1));
@@ -45,14 +55,43 @@ function cutIntoParts(rules: readonly Rule[]): Rule[][] {
 
 /** Stores a new version of the rules, keeps the one before it, and drops the oldest. */
 export function putRuleBook(view: View, book: RuleBook & { readonly version: number }): void {
-  const { version, zone, at } = book;
+  const { version } = book;
   const before = view.get(keys.rules);
   if (before) view.put(keys.formerRules(version - 1), before);
   const oldest = view.get(keys.formerRules(version - versionsKept));
   if (oldest)
     for (const key of [keys.formerRules(version - versionsKept), ...listPartKeys(oldest)]) view.delete(key);
-  const [first = [], ...more] = cutIntoParts(book.rules);
+  putParts(view, book);
+}
+
+/** Stores the present rules as they read after a change of the people whom they name. This is no new version. */
+export function rewriteRules(view: View, rules: readonly Rule[]): void {
+  const stored = view.get(keys.rules);
+  if (!stored) return;
+  const { moreParts: _count, ...book } = stored;
+  for (const key of listPartKeys(stored)) view.delete(key);
+  putParts(view, { ...book, rules });
+}
+
+function putParts(view: View, book: RuleBook): void {
+  const { version = 0, zone, at } = book;
+  const [first = [], ...more] = cutIntoParts(withStorableIds(view, book.rules));
   for (const [n, rules] of more.entries())
     view.put(keys.rulePart(version, n + 1), { rules, zone, ...defined({ at }) });
   view.put(keys.rules, { ...book, rules: first, ...(more.length > 0 ? { moreParts: more.length } : {}) });
+  view.addToCount(keys.config, 1);
+}
+
+/**
+ * Leaves out the ids that a box of the previous release would not maintain. A condition also goes by logins alone
+ * if its ids would not fit into the store, so that they never cause a refusal.
+ */
+function withStorableIds(view: View, rules: readonly Rule[]): Rule[] {
+  if (!isEveryBoxUpdated(view)) return rules.map((rule) => mapPeople(rule, withoutId));
+  const hasRoom = JSON.stringify(rules).length <= maxLengthWithIds.book;
+  return rules.map((rule) =>
+    hasRoom && JSON.stringify(rule).length <= maxLengthWithIds.rule
+      ? rule
+      : withConditionPeople(rule, listConditionPeople(rule).map(withoutId)),
+  );
 }

@@ -8,7 +8,7 @@ import { type CommandId, type RowId, rowId, type UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import { type AuditRow, fieldsWithInnerTexts, type Row } from "#domain/money/ledger.ts";
 import type { Unit } from "#domain/people/organisational-unit.ts";
-import type { RoleScope } from "#domain/people/user.ts";
+import type { RoleScope, User } from "#domain/people/user.ts";
 import type { AuditAct } from "#domain/reports/audit-acts.ts";
 import type { OwnedThings } from "../access/owned-things.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
@@ -224,6 +224,8 @@ export interface Stamp {
   readonly delegatingOperators?: (user: UserId) => readonly UserId[];
   /** Finds the user who signs in by a mail address. This answer is no condition of the transaction either. */
   readonly userSigningInBy?: (email: string) => UserId | undefined;
+  /** Finds who had a login at some time, to raise old records. No condition of the transaction either. */
+  readonly loginHolder?: (login: string, at: number) => User | undefined;
   /** Lists the departments and activities with a name, code or title. No condition of the transaction either. */
   readonly accountsLabeled?: (label: string) => readonly BudgetOwner[];
   /** Finds the record of a group, however its name is spelled. No condition of the transaction either. */

@@ -333,7 +333,6 @@ export const problems = {
   "refused.too-large-to-store.long": "This name is too long to save. Choose a shorter one.",
   "refused.still-in-use": "This can't be removed: it is still in use.",
   "refused.still-in-use.named": "The {kind} “{name}” can't be removed: it is still in use.",
-  "refused.still-in-use.rule": "The rule “{rule}” names this login. Take it out of the rule first.",
   "refused.strength-too-low": "The sender couldn't be verified. Sign in, then send the document again.",
 
   "detail.login": "letters, digits and . _ + @ - ' & only, 64 at most",

@@ -371,7 +371,6 @@ export const problems: Translation<typeof english> = {
     "Ce nom est trop long pour être enregistré. Choisissez-en un plus court.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
-  "refused.still-in-use.rule": "La règle « {rule} » cite cet identifiant. Retirez-le d'abord de la règle.",
   "refused.strength-too-low":
     "L'expéditeur n'a pas pu être vérifié. Connectez-vous, puis renvoyez le document.",
 

@@ -484,7 +484,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "public-address-unreadable": badRequest,
   "logo-too-large": unusable,
   "logo-unreadable": unusable,
-  "still-in-use": { ...conflict, more: { named: ["kind", "name"], rule: ["rule"] } },
+  "still-in-use": { ...conflict, more: { named: ["kind", "name"] } },
   "strength-too-low": { ...forbidden, reason: "account-info-needed" },
   "test-page-not-printed": { ...conflict, more: { reason: ["name", "reason"] } },
   "receipt-counted": conflict,

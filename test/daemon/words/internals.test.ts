@@ -1,10 +1,11 @@
 // Tests that texts, refusals, stored reasons and actors reach a reader without the product's internals.
+
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { programNames } from "#domain/access/actor.ts";
 import { actorOfKey } from "#domain/access/api-key.ts";
-import { programActorNames } from "#domain/access/role-permissions.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
 import { explainFinding } from "#features/diagnosis/explanation.ts";
 import { refusalProblem, refuseFields } from "#http/error-responses.ts";
@@ -82,7 +83,7 @@ test("every reason that the daemon writes in English is read in French", () => {
 });
 
 test("programs, keys and boxes are named in words, and a person by name", () => {
-  for (const by of programActorNames) assert.match(nameActor("fr", { by }), /^[LU]\S+ /);
+  for (const by of programNames) assert.match(nameActor("fr", { by }), /^[LU]\S+ /);
   assert.equal(nameActor("en", { by: actorOfKey("lists") }, "within"), "the key “lists”");
   assert.equal(nameActor("en", { by: "01a2c51b-c710-73f8-ab03-2f5452198d2e" }), "The box");
   assert.equal(nameActor("en", { by: "ada", byName: "Ada King" }, "within"), "Ada King");

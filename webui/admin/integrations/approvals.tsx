@@ -11,7 +11,6 @@ import { Hint, LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
-import { useSession } from "#shared/sign-in/session.tsx";
 import { nameActor } from "#words/actors.ts";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
@@ -37,8 +36,7 @@ export function ApprovalsPage() {
 
 function ApprovalRequest({ act }: { readonly act: LargeActView }) {
   const { say, money, moment, language } = useWords();
-  const { login } = useSession();
-  const isOwn = act.by === login;
+  const isOwn = act.own === true;
   const decision = useApiAction("POST /api/v1/approvals/{act}", (approved: boolean) => ({
     params: { act: act.id },
     body: { approved },

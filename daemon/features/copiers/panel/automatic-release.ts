@@ -1,5 +1,7 @@
 // Prints what a card would print by itself at a terminal, for somebody who has signed in at a copier's panel.
+
 import type { Accounting } from "#accounting.ts";
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { CopierName, JobId, PrinterName } from "#domain/ids.ts";
 import { isHeld, isLabelledConfidential, lockOf } from "#domain/jobs/job.ts";
 import type { User } from "#domain/people/user.ts";
@@ -47,7 +49,7 @@ export async function releaseAutomaticJobs(parts: ReleaseParts, request: PanelRe
       job,
       printer,
       ticket,
-      by: { kind: "user", name: user.login },
+      by: actorOfUser("user", user),
     });
     if (isRefusal(running)) continue;
     request.onPrint();

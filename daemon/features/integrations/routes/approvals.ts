@@ -16,6 +16,7 @@ const largeAct = z
     kind: z.enum(largeActs),
     by: z.string(),
     byName,
+    own: z.literal(true).exactOptional().describe("Set if the caller asked, under whatever login."),
     judgeName: z.string().exactOptional().describe("The name of the person behind the login in `judge`."),
     at: time,
     until: time.describe("Deadline for the approval."),

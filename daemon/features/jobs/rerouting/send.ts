@@ -1,6 +1,6 @@
 // Takes jobs back from a stopped printer, and releases each of them anew at a working one.
 
-import { trustedProgramNames } from "#domain/access/role-permissions.ts";
+import { isTrustedProgram } from "#domain/access/actor.ts";
 import type { CommandId, JobId, PrinterName } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { findPart, firstPartOf } from "#domain/jobs/job-parts.ts";
@@ -104,7 +104,7 @@ async function takeBack(
 ): Promise<Judgement> {
   if (!isAllowed(judgement) || isHeld(job)) return judgement;
   // The voters would refuse the move, because an observer cannot prove who uses its command line.
-  if (judgement.queue !== job.queue && isObserver(context) && trustedProgramNames.has(by.name))
+  if (judgement.queue !== job.queue && isObserver(context) && isTrustedProgram(by))
     return refuse("browser-needed");
   const stopped = await context.stops.stop({ job: job.id, by, elsewhere: "if-stalled" });
   if (isRefusal(stopped)) return stopped.refused === "job-not-possible" ? "still-printing" : stopped;

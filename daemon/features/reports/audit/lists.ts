@@ -1,7 +1,7 @@
 // Reads the two lists of the auditor's page: changes from the ledger, and security events from the box's log.
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
-import { hadLogin, noSpanEnd } from "#domain/people/login-spans.ts";
+import { hadLogin, hasActed, noSpanEnd, type SoughtPerson } from "#domain/people/login-spans.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { dayMs } from "#domain/time-units.ts";
@@ -12,7 +12,7 @@ import type { Language } from "#words/index.ts";
 import type { AuditEntry, AuditPage, ChangeListQuery, SignInListQuery } from "../routes/audit.ts";
 import type { ReportsContext } from "../service.ts";
 import { describeChange } from "./change-sentences.ts";
-import { describeSecurityEvent } from "./sign-in-sentences.ts";
+import { describeSecurityEvent, findEventAuthor } from "./sign-in-sentences.ts";
 
 /** Converts the first and last day to a period in ms since 1970, whose end is exclusive. */
 function toPeriod(
@@ -30,7 +30,7 @@ function toPeriod(
 }
 
 /** Resolves a person's typed name or id. A login that nobody has now, or a key's name, counts at any time. */
-function findPerson({ accounting }: ReportsContext, typed: string) {
+function findPerson({ accounting }: ReportsContext, typed: string): SoughtPerson {
   const user =
     accounting.query({ name: "user-by-name", typed }) ??
     accounting.query({ name: "user", id: typed as UserId });
@@ -86,6 +86,13 @@ function createScopeCheck({ accounting, scope }: ReportsContext): (line: LogFile
     !scope || (user !== undefined && accounting.query({ name: "user", id: user as UserId }) !== undefined);
 }
 
+/** Says whether a security event is about this person, or was their act. */
+function isInEvent(person: SoughtPerson, { at, facts }: LogFileLine): boolean {
+  const author = findEventAuthor(facts);
+  const isAbout = person.id ? facts["user"] === person.id : hadLogin(person.logins, facts["login"], at);
+  return isAbout || (author !== undefined && hasActed(person, author, at));
+}
+
 /** Yields all security events of this box that fit, newest first. */
 export async function* readSignIns(
   context: ReportsContext,
@@ -94,7 +101,7 @@ export async function* readSignIns(
 ): AsyncGenerator<AuditEntry> {
   const { outcome, before = Number.MAX_SAFE_INTEGER } = filter;
   const { from, to } = toPeriod(filter, context.zone);
-  const by = filter.by === undefined ? undefined : findPerson(context, filter.by).logins;
+  const by = filter.by === undefined ? undefined : findPerson(context, filter.by);
   const words = splitSearchWords(filter.search ?? "");
   const isInScope = createScopeCheck(context);
   let sameTime = { at: 0, lines: 0 };
@@ -102,8 +109,7 @@ export async function* readSignIns(
     const line = parseLogLine(raw);
     if (line === undefined || line.at >= Math.min(to, before) || line.at < from) continue;
     sameTime = { at: line.at, lines: line.at === sameTime.at ? sameTime.lines + 1 : 0 };
-    if (by && !hadLogin(by, line.facts["login"], line.at) && !hadLogin(by, line.facts["by"], line.at))
-      continue;
+    if (by && !isInEvent(by, line)) continue;
     if (outcome !== undefined && (line.level === "info") !== (outcome === "succeeded")) continue;
     const text = words.length === 0 ? "" : foldForSearch(Object.values(line.facts).join(" "));
     if (words.every((word) => text.includes(word)) && isInScope(line))

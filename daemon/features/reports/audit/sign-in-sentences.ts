@@ -1,4 +1,5 @@
 // Turns a security event of the log into a sentence in the reader's language.
+import { type Actor, signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { nameAuthor, userNameOf } from "#http/person-names.ts";
@@ -59,14 +60,19 @@ function listDetails(sources: Sources, facts: Facts, language: Language): string
   ].flatMap((detail) => detail || []);
 }
 
+/** Returns who acted in a security event, if that is not the user whom it is about. */
+export const findEventAuthor = ({ by, byUser }: LogFileLine["facts"]): Actor | undefined =>
+  by === undefined ? undefined : signerOf({ by, ...defined({ byUser }) });
+
 export function describeSecurityEvent(
   core: Sources,
   { at, level, event, facts }: LogFileLine,
   language: Language,
 ): Omit<AuditEntry, "id"> {
-  const { kind = "", login, by, address, several } = facts;
+  const { kind = "", login, address, several } = facts;
+  const by = findEventAuthor(facts);
   const person = userNameOf(core, { user: facts["user"] as UserId | undefined, login }).userName ?? login;
-  const author = by === undefined ? person : nameAuthor(core, { kind: "operator", name: by }, at, language);
+  const author = by === undefined ? person : nameAuthor(core, by, at, language);
   const names = {
     who: person ?? author ?? say(language, several ? "audit.by.several" : "audit.by.unknown"),
     by: author ?? say(language, "audit.by.box"),
@@ -74,7 +80,7 @@ export function describeSecurityEvent(
   return {
     at,
     act: kind,
-    by: by ?? login ?? "",
+    by: by?.name ?? login ?? "",
     about: login ?? "",
     sentence: isKind(kind) ? fill(language, `audit.event.${kind}`, names) : event,
     details: [

@@ -1,6 +1,7 @@
 // Decides the commands that keep what is pushed by SCIM, and the token that pushes it. None of them changes a
 // person: runs of the source do that.
 
+import type { Actor } from "#domain/access/actor.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import type { ScimToken, Source } from "#domain/people/user-source.ts";
@@ -71,17 +72,17 @@ function setToken(command: Command<"set-scim-token">, view: View): Done | Refusa
   const { hash, by } = command;
   const { token: former, ...rest } = source;
   if (hash === undefined && !former) return done;
-  const token = hash && { token: { hash, createdAt: view.at, maker: identifyMaker(view, by.name) } };
+  const token = hash && { token: { hash, createdAt: view.at, maker: identifyMaker(view, by) } };
   view.put(keys.source(source.name), { ...rest, ...token });
   appendAuditRow(view, command, token ? "scim token made" : "scim token ended", source.name);
   return done;
 }
 
-function identifyMaker(view: View, actor: string): ScimToken["maker"] {
+function identifyMaker(view: View, actor: Actor): ScimToken["maker"] {
   const key = findActingKey(view, actor);
   if (key) return { key: key.name, hash: key.hash };
   const user = findActingUser(view, actor);
-  return user ? { user: user.id } : { program: actor };
+  return user ? { user: user.id } : { program: actor.name };
 }
 
 function putResource(command: Command<"put-scim-resource">, view: View): Done | Refusal {

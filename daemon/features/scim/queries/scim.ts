@@ -1,6 +1,6 @@
 // Queries about what was pushed by SCIM.
 
-import type { Actor } from "#domain/access/actor.ts";
+import { type Actor, actorOfUser } from "#domain/access/actor.ts";
 import { actorOfKey } from "#domain/access/api-key.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { ScimToken } from "#domain/people/user-source.ts";
@@ -76,21 +76,20 @@ export const scimQueries: QueryTable<ScimQueries> = {
   "scim-actor": {
     answer: (state, { source }) => {
       const maker = state.get(keys.source(source))?.token?.maker;
-      const name = maker && findMakerName(state, maker);
-      const by = name ? ({ kind: "operator", name } as const) : undefined;
+      const by = maker && findMaker(state, maker);
       return by && findOperator(state, by) === "unlimited" ? by : undefined;
     },
-    scope: "unscoped",
+    scope: { whole: "The box asks it about whoever made the token." },
   },
 };
 
-/** A new key or user with the maker's former name is not the maker. */
-function findMakerName(state: StateReader, maker: ScimToken["maker"]): string | undefined {
-  if ("program" in maker) return maker.program;
-  if ("key" in maker)
-    return findActingKey(state, actorOfKey(maker.key))?.hash === maker.hash
-      ? actorOfKey(maker.key)
-      : undefined;
+/** A new key with the maker's former name is not the maker. */
+function findMaker(state: StateReader, maker: ScimToken["maker"]): Actor | undefined {
+  if ("program" in maker) return { kind: "operator", name: maker.program };
+  if ("key" in maker) {
+    const by: Actor = { kind: "operator", name: actorOfKey(maker.key) };
+    return findActingKey(state, by)?.hash === maker.hash ? by : undefined;
+  }
   const user = state.get(keys.user(maker.user));
-  return user?.closed ? undefined : user?.login;
+  return user && actorOfUser("operator", user);
 }

@@ -42,14 +42,14 @@ const acts: {
 } = {
   add: async (context, { params: { terminal }, body, by, language }) => {
     const add = body.kind || body.options ? addPaymentDevice : addRequestedDevice;
-    const added = await add(context, { terminal, by: by.name, language }, body);
+    const added = await add(context, { terminal, by, language }, body);
     if (isRefusal(added)) return added;
     const { devices = [] } = readTerminalSettings(context).find(({ name }) => name === terminal) ?? {};
     return { ...added, name: `${terminal}/${buildDeviceNames(devices).at(-1)}` };
   },
 
   change: async (context, { params, body: { profile, ...changes }, by, language }) => {
-    const request = { ...params, by: by.name, language };
+    const request = { ...params, by, language };
     const hasChanges = Object.keys(changes).length > 0;
     if (hasChanges === (profile !== undefined)) return refuse("bad-input", { field: "profile" });
     return profile === undefined
@@ -58,7 +58,7 @@ const acts: {
   },
 
   remove: async (context, { params, by, language }) =>
-    checkNobodyPays(context, params) ?? changeDevice(context, { ...params, by: by.name, language }, () => []),
+    checkNobodyPays(context, params) ?? changeDevice(context, { ...params, by, language }, () => []),
 
   learn: async (context, { params: { terminal }, body, signal, language }) =>
     terminalExists(context, terminal)

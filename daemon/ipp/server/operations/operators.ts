@@ -1,5 +1,6 @@
 // Administrators' operations on a queue and its jobs (RFC 8011 §4.2.7–9, RFC 3380, RFC 3998). Pausing or
 // closing a queue applies at every box and survives restarts.
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
@@ -23,7 +24,8 @@ import { buildJobResponse, findAddressedJob, isAddressedJob } from "./target-job
 type Handler = (call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;
 type QueueHandler = (queue: Queue, call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;
 
-const operatorOf = ({ proven }: Call): Actor => ({ kind: "operator", name: proven?.login ?? "" });
+const operatorOf = ({ proven }: Call): Actor =>
+  proven ? actorOfUser("operator", proven) : { kind: "operator", name: "" };
 
 const withQueue =
   (handler: QueueHandler): Handler =>

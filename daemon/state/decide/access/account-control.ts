@@ -27,7 +27,7 @@ export function recordAccountControl(view: View, command: CommandHeader): void {
   if (command.by.kind !== "operator") return;
   const factors = listChanges(view, "/q/factor/").filter(changesFactor);
   if (changes.length + factors.length === 0) return;
-  const authors = listPeopleBehind(view.earlier, command.by.name);
+  const authors = listPeopleBehind(view.earlier, command.by);
   for (const change of changes) {
     if (change.after && givesControl(change.before, change.after, view.at))
       markUser(view, change.after.id, authors);

@@ -1,6 +1,8 @@
 // Decides the commands that create, take over and revoke API keys and record their use.
+
 import { listRecent, withRecent } from "#domain/access/account-control.ts";
-import { type ApiKey, actorOfKey, keyOfActor, maxApiKeys } from "#domain/access/api-key.ts";
+import { type Actor, keyNameOf } from "#domain/access/actor.ts";
+import { type ApiKey, actorOfKey, maxApiKeys } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -40,7 +42,7 @@ function addApiKey(command: Command<"add-api-key">, view: View): ApiKey | Refusa
   if (apiKeyOf(view, name)) return refuse("already-exists", { kind: "api-key", name });
   if (Object.keys(listApiKeys(view)).length >= maxApiKeys)
     return badInput("keys", "too-many", { n: maxApiKeys });
-  const by = command.by.name;
+  const { by } = command;
   // A key that is made by a key does not outlast it.
   const ends = [command.key.endsAt, findActingKey(view, by)?.endsAt].filter((end) => end !== undefined);
   const end = ends.length === 0 ? {} : { endsAt: Math.min(...ends) };
@@ -49,7 +51,7 @@ function addApiKey(command: Command<"add-api-key">, view: View): ApiKey | Refusa
     hash,
     scopes,
     createdAt: view.at,
-    by,
+    by: by.name,
     ...end,
     ...originOf(view, by),
   };
@@ -69,7 +71,7 @@ function failRequestsOf(view: View, actor: string): void {
 type KeyOrigin = Pick<ApiKey, "makers" | "makerEndsAt" | "ofBox" | "orphaned" | "setBy">;
 
 /** Says whose a new key is. One that is made by a key belongs to the same people. */
-function originOf(view: View, actor: string): KeyOrigin {
+function originOf(view: View, actor: Actor): KeyOrigin {
   const parent = findActingKey(view, actor);
   const user = findActingUser(view, actor);
   const { makers, makerEndsAt, ofBox, orphaned, setBy }: KeyOrigin = parent
@@ -85,9 +87,9 @@ function takeOverApiKey(command: Command<"take-over-api-key">, view: View): ApiK
   const stored = apiKeyOf(view, command.key);
   if (!stored) return notFound("api-key", command.key);
   const by = command.by.name;
-  if (keyOfActor(by) !== undefined) return refuse("account-authorization-failed");
+  if (keyNameOf(command.by) !== undefined) return refuse("account-authorization-failed");
   const { makerEndsAt: _end, ofBox: _box, orphaned: _left, makers = [], ...kept } = withMakers(view, stored);
-  const user = findActingUser(view, by);
+  const user = findActingUser(view, command.by);
   const key: ApiKey = user
     ? {
         ...kept,

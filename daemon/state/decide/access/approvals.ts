@@ -1,11 +1,14 @@
 // Decides two-person approvals: an action above a limit waits for an administrator other than the requester.
+import { type Actor, isUser } from "#domain/access/actor.ts";
 import {
   type ApprovalRule,
   approvalTimeoutMs,
   isAwaitingApproval,
   type LargeAct,
   maxLargeActs,
+  requesterOf,
 } from "#domain/access/approval.ts";
+import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { isActiveAdministrator } from "#domain/people/user.ts";
@@ -68,9 +71,9 @@ function askApproval(command: Command<"ask-approval">, view: View): LargeAct | R
     Object.entries(listLargeActs(view)).filter(([, each]) => !(view.at >= each.at + approvalTimeoutMs)),
   );
   if (Object.keys(unexpired).length >= maxLargeActs) return badInput("acts", "too-many", { n: maxLargeActs });
-  const by = command.by.name;
+  const { by } = command;
   const authors = listPeopleBehind(view, by);
-  const act: LargeAct = { ...command.act, by, authors, at: view.at, state: "waiting" };
+  const act: LargeAct = { ...command.act, by: by.name, authors, at: view.at, state: "waiting" };
   view.put(keys.largeActs, { ...unexpired, [act.id]: act });
   appendAuditRow(view, command, "approval asked", act.kind, `${act.people}`);
   return act;
@@ -80,9 +83,14 @@ function judgeAct(command: Command<"judge-act">, view: View): LargeAct | Refusal
   const act = entryOf(listLargeActs(view), command.act);
   if (!act || !isAwaitingApproval(act, view.at)) return notFound("large-act", command.act);
   const { approved, by } = command;
-  const refused = approved ? checkSecondAdministrator(act, by.name, view) : undefined;
+  const refused = approved ? checkSecondAdministrator(act, by, view) : undefined;
   if (refused) return refused;
-  const judged: LargeAct = { ...act, state: approved ? "approved" : "refused", judge: by.name };
+  const judged: LargeAct = {
+    ...act,
+    state: approved ? "approved" : "refused",
+    judge: by.name,
+    ...defined({ judgeUser: by.user }),
+  };
   view.put(keys.largeActs, { ...listLargeActs(view), [act.id]: judged });
   appendAuditRow(view, command, approved ? "act approved" : "act refused", act.kind, act.by);
   return judged;
@@ -92,10 +100,11 @@ function judgeAct(command: Command<"judge-act">, view: View): LargeAct | Refusal
  * Refuses an approver who is no human administrator, or who may be the same person as the requester: that is
  * so if anybody can act as both.
  */
-function checkSecondAdministrator(act: LargeAct, approver: string, view: View): Refusal | undefined {
-  if (approver === act.by || !isActiveAdministrator(findActingUser(view, approver), view.at))
+function checkSecondAdministrator(act: LargeAct, approver: Actor, view: View): Refusal | undefined {
+  const judge = findActingUser(view, approver);
+  if (isUser(requesterOf(act), judge) || !isActiveAdministrator(judge, view.at))
     return refuse("approval-own");
-  const authors = act.authors ?? listPeopleBehind(view, act.by);
+  const authors = act.authors ?? listPeopleBehind(view, requesterOf(act));
   const isRelated = listPeopleBehind(view, approver).some((person) => authors.includes(person));
   return isRelated ? refuse("approval-own", { name: act.by }) : undefined;
 }

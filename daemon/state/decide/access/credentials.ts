@@ -1,6 +1,7 @@
 // Decides commands for credentials: cards, codes, sessions and personal queue URIs. Card numbers and codes
 // arrive only as keyed hashes.
 
+import { isUser } from "#domain/access/actor.ts";
 import { uniteRights } from "#domain/access/credential-trust.ts";
 import { newCodeDigits, requiredCodeDigits } from "#domain/access/sign-in-code-length.ts";
 import { defined } from "#domain/defined.ts";
@@ -106,9 +107,9 @@ export function addCard(command: Command<"add-card">, view: View): User | Refusa
 const firstCardsMs = 60 * 60_000;
 
 /** A person is notified of every card but the first ones that the staff hand to them. */
-const isCardNews = (view: View, { login, cards }: User, { by }: Command<"add-card">): boolean =>
-  (by.kind === "user" && by.name === login) ||
-  cards.some((card) => (view.get(keys.card(card))?.addedAt ?? 0) < view.at - firstCardsMs);
+const isCardNews = (view: View, user: User, { by }: Command<"add-card">): boolean =>
+  (by.kind === "user" && isUser(by, user)) ||
+  user.cards.some((card) => (view.get(keys.card(card))?.addedAt ?? 0) < view.at - firstCardsMs);
 
 function detachExpiredCard(view: View, id: User["id"], index: string): void {
   const holder = view.get(keys.user(id));

@@ -1,7 +1,7 @@
 // Reads from the change of a record what it gives: money, access, or control of the site.
 import { gainsRole, gainsSignInMeans } from "#domain/access/account-control.ts";
-import type { Actor } from "#domain/access/actor.ts";
-import { isKeyExpired } from "#domain/access/api-key.ts";
+import { type Actor, isUser } from "#domain/access/actor.ts";
+import { isKeyExpired, makerOf } from "#domain/access/api-key.ts";
 import { isLooserApprovalRule } from "#domain/access/approval.ts";
 import type { Effect } from "#domain/access/safeguards.ts";
 import { nobody, type UserId } from "#domain/ids.ts";
@@ -160,8 +160,8 @@ export const readApiKeys: Reader<"/q/api-keys"> = ({ before = {}, after = {} }, 
   Object.values(after).flatMap((key) => {
     const former = entryOf(before, key.name);
     const begins = !former || (isKeyExpired(former, at) && !isKeyExpired(key, at));
-    const isTakenOver =
-      key.by !== "" && (key.by !== former?.by || key.orphaned !== former.orphaned) && !key.orphaned;
+    const hasNewMaker = key.by !== former?.by || (former.makers && makerOf(key) !== makerOf(former));
+    const isTakenOver = key.by !== "" && (hasNewMaker || key.orphaned !== former?.orphaned) && !key.orphaned;
     return [
       ...when(begins && key.scopes.includes("administrator"), { givesControl: true, subject: key.name }),
       ...when(begins || isTakenOver, access),
@@ -196,7 +196,7 @@ export const readFactor: Reader<"/q/factor/"> = (change, view) =>
 
 /** A personal address prints in its owner's name, so making one for somebody else is like setting a password. */
 export const readQueueToken: Reader<"/q/token/"> = ({ before, after }, view, by) =>
-  when(!before && after && view.get(keys.user(after.user))?.login !== by.name, access);
+  when(!before && after && !isUser(by, view.get(keys.user(after.user))), access);
 
 /** The secret of a copier's panel opens the session of any card. */
 export const readCopier: Reader<"/q/copier/"> = ({ before, after }) =>

@@ -1,6 +1,6 @@
 // Ties API keys to the rights of their makers, whichever command changes those rights.
-import { type ApiKey, isKeyExpired, makerOf } from "#domain/access/api-key.ts";
-import { programActorNames } from "#domain/access/role-permissions.ts";
+import { isProgram, isUser, signerOf } from "#domain/access/actor.ts";
+import { type ApiKey, isKeyExpired, keyOfActor, makerOf } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
 import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { findActingUser, traceFirstMaker } from "#state/people/people-behind.ts";
@@ -38,7 +38,11 @@ function followMaker(view: View, stored: ApiKey, changes: readonly RecordChange<
   const key = withMakers(view, stored);
   const change = changes.find(({ before }) => before && before.id === makerOf(key));
   const hasLostRights = change !== undefined && !isActiveAdministrator(change.after, view.at);
-  const isErased = changes.some(({ before, after }) => after?.login === "" && before?.login === key.by);
+  const signer = signerOf({
+    by: key.by,
+    ...defined({ byUser: keyOfActor(key.by) ? undefined : makerOf(key) }),
+  });
+  const isErased = changes.some(({ before, after }) => after?.login === "" && isUser(signer, before));
   const erased = isErased ? { by: "" } : {};
   const { makerEndsAt, ...rest } = key;
   if (!change || (makerEndsAt !== undefined && makerEndsAt <= view.at)) return { ...key, ...erased };
@@ -48,9 +52,9 @@ function followMaker(view: View, stored: ApiKey, changes: readonly RecordChange<
 /** Adds the makers to a key from before they were recorded, going by the state before the command. */
 export function withMakers(view: View, key: ApiKey): ApiKey {
   if (key.makers) return key;
-  const name = traceFirstMaker(view.earlier, key);
-  if (programActorNames.has(name)) return { ...key, makers: [] };
-  const maker = findActingUser(view.earlier, name);
+  const first = traceFirstMaker(view.earlier, key);
+  if (isProgram(first)) return { ...key, makers: [] };
+  const maker = findActingUser(view.earlier, first);
   if (maker && isActiveAdministrator(maker, view.at))
     return { ...key, makers: [maker.id], ...defined({ makerEndsAt: maker.endsAt }) };
   return { ...key, makers: maker ? [maker.id] : [], orphaned: true };

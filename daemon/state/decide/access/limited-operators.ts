@@ -1,7 +1,7 @@
 // Finds out whose rights stand behind a command, and whether another person has more rights than that.
 
-import type { Actor } from "#domain/access/actor.ts";
-import { type ApiKey, isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
+import { type Actor, isTrustedProgram } from "#domain/access/actor.ts";
+import { type ApiKey, isKeyExpired } from "#domain/access/api-key.ts";
 import {
   hasPermission,
   isSubScope,
@@ -9,17 +9,15 @@ import {
   type Permission,
   reachOf,
   scopesGrantPermission,
-  trustedProgramNames,
 } from "#domain/access/role-permissions.ts";
 import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
 import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
 import { hasOwnAdminRightAnywhere } from "#state/access/trusted-credentials.ts";
 import { isBudgetWithin } from "#state/money/budgets.ts";
 import { groupsOf } from "#state/people/groups.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { Stamp, View } from "#state/storage/transaction-view.ts";
-import { userOfLogin } from "../users.ts";
-import { apiKeyOf } from "./api-keys.ts";
 
 /** A member of staff or an API key that may do some things, but not everything. */
 export type LimitedOperator = { readonly user: User } | { readonly key: ApiKey };
@@ -30,17 +28,13 @@ export type RightsView = Pick<View, "get" | "at"> &
 
 /**
  * Returns `unlimited` for the box, its token and socket, and for administrators of everything and their keys.
- * Returns undefined for a name that belongs to no active user and no valid key.
+ * Returns undefined for whoever is no active user and no valid key.
  */
 export function findOperator(view: RightsView, by: Actor): LimitedOperator | "unlimited" | undefined {
-  if (by.kind === "box" || trustedProgramNames.has(by.name)) return "unlimited";
-  const keyName = keyOfActor(by.name);
-  if (keyName !== undefined) {
-    const key = apiKeyOf(view, keyName);
-    if (!key || isKeyExpired(key, view.at)) return undefined;
-    return key.scopes.includes("administrator") ? "unlimited" : { key };
-  }
-  const user = userOfLogin(view, by.name);
+  if (by.kind === "box" || isTrustedProgram(by)) return "unlimited";
+  const key = findActingKey(view, by);
+  if (key && !isKeyExpired(key, view.at)) return key.scopes.includes("administrator") ? "unlimited" : { key };
+  const user = findActingUser(view, by);
   if (!user || !isUserActive(user, view.at)) return undefined;
   return isAdministrator(user) ? "unlimited" : { user };
 }

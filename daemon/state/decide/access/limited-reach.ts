@@ -1,9 +1,10 @@
 // Finds the sites and departments to which the sender of a command is limited.
+
 import type { Actor } from "#domain/access/actor.ts";
-import { programActorNames, type Reach, reachOf } from "#domain/access/role-permissions.ts";
+import { type Reach, reachOf } from "#domain/access/role-permissions.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { PermissionRule } from "../command-table.ts";
-import { userOfLogin } from "../users.ts";
 
 /** The sites and departments to which the sender of a command is limited. */
 export type LimitedReach = Exclude<Reach, "everywhere">;
@@ -17,9 +18,9 @@ export function findLimitedReach(
   permission: PermissionRule,
   view: View,
 ): LimitedReach | undefined {
-  if (by.kind !== "operator" || programActorNames.has(by.name)) return undefined;
+  if (by.kind !== "operator") return undefined;
   if (permission === "none" || permission === "administrator") return undefined;
-  const operator = userOfLogin(view, by.name);
+  const operator = findActingUser(view, by);
   const reach = operator && reachOf(operator, permission, []);
   return reach === "everywhere" ? undefined : reach;
 }

@@ -1,6 +1,7 @@
 // Checks an operator's permission for a command, from their roles and the affected user's site and
 // department.
-import { isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
+import { isTrustedProgram } from "#domain/access/actor.ts";
+import { type ApiKey, isKeyExpired } from "#domain/access/api-key.ts";
 import {
   hasPermission,
   isWithinReach,
@@ -9,19 +10,17 @@ import {
   type Reach,
   reachOf,
   scopesGrantPermission,
-  trustedProgramNames,
 } from "#domain/access/role-permissions.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { actsAsHead } from "#state/access/trusted-credentials.ts";
 import type { Command } from "#state/commands.ts";
+import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { PermissionRule } from "../command-table.ts";
 import { findJobEndRow } from "../jobs/job-ending.ts";
-import { userOfLogin } from "../users.ts";
-import { apiKeyOf } from "./api-keys.ts";
 import { checkNotAbove } from "./escalation.ts";
 import type { LimitedOperator } from "./limited-operators.ts";
 
@@ -37,11 +36,11 @@ export function checkOperatorPermission(
   view: View,
 ): Refusal | undefined {
   const { by } = command;
-  if (by.kind !== "operator" || trustedProgramNames.has(by.name) || permission === "none") return undefined;
-  const key = keyOfActor(by.name);
-  if (key !== undefined) return checkApiKeyScopes(command, permission, key, view);
-  const user = userOfLogin(view, by.name);
-  // An operator who was closed or erased since their request has no login any more, and no rights.
+  if (by.kind !== "operator" || isTrustedProgram(by) || permission === "none") return undefined;
+  const key = findActingKey(view, by);
+  if (key) return checkApiKeyScopes(command, permission, key, view);
+  const user = findActingUser(view, by);
+  // An operator who was closed or erased since their request has no rights.
   if (!user || !isUserActive(user, view.at)) return notAllowed;
   if (permission === "administrator") return isAdministrator(user) ? undefined : notAllowed;
   if (isAdministrator(user)) return locksSelfOut(command, user) ? refuse("shuts-you-out") : undefined;
@@ -69,11 +68,10 @@ export function checkOperatorPermission(
 function checkApiKeyScopes(
   command: Command,
   required: Permission | "administrator",
-  name: string,
+  key: ApiKey,
   view: View,
 ): Refusal | undefined {
-  const key = apiKeyOf(view, name);
-  if (!key || isKeyExpired(key, view.at)) return notAllowed;
+  if (isKeyExpired(key, view.at)) return notAllowed;
   if (key.scopes.includes("administrator")) return undefined;
   const permission = addsCountedPrinter(command) ? "prints.count" : required;
   if (permission === "administrator" || !scopesGrantPermission(key.scopes, permission, false))

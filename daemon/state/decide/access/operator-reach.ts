@@ -1,6 +1,7 @@
 // Keeps the commands of an operator who is limited to sites or departments away from the people and printers
 // elsewhere that a command does not name as its `user` or `job`.
 
+import { isUser } from "#domain/access/actor.ts";
 import { isWithinReach, maySeePrinter } from "#domain/access/role-permissions.ts";
 import { nobody, type PrinterName, type UserId } from "#domain/ids.ts";
 import { isMoneyRow, type Row } from "#domain/money/ledger.ts";
@@ -10,6 +11,7 @@ import { isBudgetWithin } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { findMoneyRow } from "../money/rows.ts";
+import { findCashier } from "../money/tills.ts";
 import type { LimitedReach } from "./limited-reach.ts";
 
 /** A user who is erased or moved by the command is judged by where they were before. */
@@ -30,9 +32,10 @@ export function checkNamedInReach(command: Command, reach: LimitedReach, view: V
         : undefined;
     case "empty-till":
     case "close-till": {
-      const name = view.get(keys.tillState(command.till))?.open?.by ?? command.by.name;
-      return name !== command.by.name && isOutside(view.get(keys.login("local", name)))
-        ? refuse("till-open", { name: command.till, by: name })
+      const open = view.get(keys.tillState(command.till))?.open;
+      const cashier = open && findCashier(view, open);
+      return open && !isUser(command.by, cashier) && isOutside(cashier?.id)
+        ? refuse("till-open", { name: command.till, by: open.by })
         : undefined;
     }
     case "allocate-budget":

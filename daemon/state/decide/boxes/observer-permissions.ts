@@ -1,15 +1,16 @@
 // Limits which commands an observer is allowed to send. An observer's disk could be stolen, so on its own it
 // is trusted only with commands about jobs, cards, printers and its machines' change. Any other command must
 // come with a user's browser session, opened by a voter.
-import { isKeyExpired, keyOfActor } from "#domain/access/api-key.ts";
+import { isUser } from "#domain/access/actor.ts";
+import { isKeyExpired } from "#domain/access/api-key.ts";
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import { isSessionExpired, isSessionOfCurrentStay, userOfSession } from "#domain/access/session-lifetime.ts";
 import { isAdministrator, isUserActive, type User } from "#domain/people/user.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
+import { findActingKey } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { apiKeyOf } from "../access/api-keys.ts";
 import type { ObserverRule } from "../command-table.ts";
 import { isMachineChange } from "../money/machine-change.ts";
 import { isObserverBox } from "./observers.ts";
@@ -29,8 +30,10 @@ export function checkObserverAuthority(
   // Operators' roles are checked afterwards, in `daemon/state/decide/access/operator-permissions.ts`.
   const isOperator =
     user !== undefined && command.by.kind === "operator" && hasPermission(user, "console.open");
+  // The session proves both the id and the login that the observer claims.
   const isAllowed =
     user?.login === command.by.name &&
+    isUser(command.by, user) &&
     (isAdministrator(user) ||
       isOperator ||
       (requirement === "person" && "user" in command && command.user === user.id));
@@ -42,9 +45,7 @@ export function checkObserverAuthority(
  * afterwards.
  */
 function hasValidApiKey({ by }: Command, view: View): boolean {
-  // Scopes are checked only for operators, so a key must not pass as a box or a user.
-  if (by.kind !== "operator") return false;
-  const key = apiKeyOf(view, keyOfActor(by.name) ?? "");
+  const key = findActingKey(view, by);
   return view.stamp.session !== undefined && key?.hash === view.stamp.session && !isKeyExpired(key, view.at);
 }
 

@@ -1,4 +1,5 @@
 // Decides changes of the site's and the boxes' settings. The box that sends a value has validated it.
+import { signatureOf } from "#domain/access/actor.ts";
 import {
   fileLayerOf,
   type SettingsHead,
@@ -139,7 +140,7 @@ function changeSettings(command: Command<"change-settings">, view: View): Done |
   // A box that works alone records its currency when it starts with it.
   if (meta && record.role && command.currency && ofSite.length > 0)
     view.put(keys.meta, { ...meta, currency: command.currency });
-  const change = { revision, at: view.at, by: command.by.name, via: view.box };
+  const change = { revision, at: view.at, ...signatureOf(command.by), via: view.box };
   for (const write of [...ofSite, ...ofBox]) {
     const isOfBox = ofBox.includes(write);
     putSetting(view, isOfBox ? box : "site", write, {

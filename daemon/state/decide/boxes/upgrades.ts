@@ -3,10 +3,11 @@
 import { type BoxRecord, blockingLevelOf } from "#domain/boxes/box.ts";
 import { withOwnName } from "#domain/boxes/box-names.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { featureLevelOf, isOlderData, previousRelease } from "#state/feature-levels.ts";
+import { featureLevelOf, isEveryBoxUpdated, isOlderData, previousRelease } from "#state/feature-levels.ts";
 import { keys, type Meta } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import type { CommandHeader } from "../command-table.ts";
+import { raiseRulesToIds } from "../limits/people-in-rules.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 
 /**
@@ -40,6 +41,7 @@ export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: 
     level,
     ...(isOlder && describeStartOfLevel5(command.firstBox ?? view.box, view.at)),
   });
+  if (isEveryBoxUpdated(view)) raiseRulesToIds(view);
   appendAuditRow(view, command, "level raised", `${level}`);
   return { level };
 }

@@ -1,5 +1,6 @@
 // Decides delegations, and who may release another user's job.
 
+import { isUser } from "#domain/access/actor.ts";
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import {
@@ -16,11 +17,12 @@ import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isTrustedToRelease, isTrustedWithAdminRight } from "#state/access/trusted-credentials.ts";
 import { judgeStoredRight } from "#state/limits/rights.ts";
 import { groupsOf } from "#state/people/groups.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { TimedReader, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { ownerOfJob, userOfLogin } from "../users.ts";
+import { ownerOfJob } from "../users.ts";
 
 export interface DelegationCommands {
   /**
@@ -38,8 +40,8 @@ export const delegationCommands: CommandTable<DelegationCommands> = {
 
 type Command<N extends keyof DelegationCommands> = CommandOf<DelegationCommands, N>;
 
-const mayDelegate = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
-  by.kind === "operator" || (by.kind === "user" && by.name === login);
+const mayDelegate = ({ by }: Command<"set-delegation" | "remove-delegation">, owner: User): boolean =>
+  by.kind === "operator" || isUser(by, owner);
 
 function setDelegation(command: Command<"set-delegation">, view: View): Delegation | Refusal {
   const from = view.get(keys.user(command.user));
@@ -80,16 +82,11 @@ function removeDelegation(command: Command<"remove-delegation">, view: View): Do
  * operator for the owner's site or department, and a user with the "Admin" right at that printer. Anyone but
  * the owner must print the job as it was sent.
  */
-export function mayReleaseAsUser(
-  view: TimedReader,
-  job: Job,
-  { name }: Actor,
-  printer: PrinterName,
-): boolean {
+export function mayReleaseAsUser(view: TimedReader, job: Job, by: Actor, printer: PrinterName): boolean {
   const owner = ownerOfJob(view, job);
   if (!owner) return false;
-  if (owner.login === name) return true;
-  const user = isShareable(job) ? userOfLogin(view, name) : undefined;
+  if (isUser(by, owner)) return true;
+  const user = isShareable(job) ? findActingUser(view, by) : undefined;
   if (!user || !isUserActive(user, view.at)) return false;
   return (
     (isDelegationActive(view.get(keys.delegation(owner.id, user.id)), view.at, (id) =>

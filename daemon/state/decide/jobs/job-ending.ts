@@ -1,4 +1,5 @@
 // Ends a job: deletes its record from the state and writes one permanent ledger row.
+import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "#domain/ids.ts";
 import { type PriceLine, quoteDocument, type Suggestion } from "#domain/jobs/charges/price.ts";
@@ -20,11 +21,12 @@ import type { Message } from "#domain/reports/user-notification.ts";
 import { toPaidByFacts } from "#state/money/budgets.ts";
 import { activityOfChoice } from "#state/money/purse-choice.ts";
 import { groupsOf } from "#state/people/groups.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import { findPricesOfQueue } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { notifyUser, notifyUserAlways, removeJobMessages, stopMessageId } from "../reports/notifications.ts";
-import { ownerOfJob, userOfLogin } from "../users.ts";
+import { ownerOfJob } from "../users.ts";
 import { endOrderOf, noteLossOfOrder } from "./print-room-holds.ts";
 
 export interface Ending {
@@ -286,7 +288,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     });
   } else if (isLostWithSpoolBox(view, ending))
     notifyUserAlways(view, owner, "expired", { id: `${id} lost`, title, facts: { boxLost: 1 } });
-  else if (ended === "canceled" && by.kind === "operator" && by.name !== owner.login)
+  else if (ended === "canceled" && by.kind === "operator" && !isUser(by, owner))
     notifyUserAlways(view, owner, "expired", {
       id: `${id} deleted`,
       title,
@@ -296,9 +298,9 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
 
 /** Names who printed a job for its owner. The name is empty for a key or the command line. */
 function toReleaserFacts(view: View, owner: User, { by, printed }: Ending): Message["facts"] {
-  const isByOther = printed?.reservation && !printed.service && by.kind !== "box" && by.name !== owner.login;
+  const isByOther = printed?.reservation && !printed.service && by.kind !== "box" && !isUser(by, owner);
   if (!isByOther) return undefined;
-  const releaser = userOfLogin(view, by.name);
+  const releaser = findActingUser(view, by);
   return { releasedBy: releaser ? releaser.name || releaser.login : "" };
 }
 

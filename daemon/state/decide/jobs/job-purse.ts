@@ -1,4 +1,5 @@
 // Checks the choice of who pays for a waiting job. The release checks it again.
+import { isUser } from "#domain/access/actor.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import type { Actor } from "#domain/money/ledger.ts";
@@ -11,7 +12,7 @@ import { ownerOfJob } from "../users.ts";
 export function checkPurseChoice(view: View, job: Job, chosen: Purse, by: Actor): Refusal | undefined {
   const owner = ownerOfJob(view, job);
   if (!owner) return refuse("account-info-needed");
-  if (by.kind === "user" && by.name !== owner.login) return refuse("account-authorization-failed");
+  if (by.kind === "user" && !isUser(by, owner)) return refuse("account-authorization-failed");
   const choice = choosePurse(view, owner, { chosen });
   return isRefusal(choice) ? choice : undefined;
 }

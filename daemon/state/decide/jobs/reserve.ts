@@ -1,5 +1,6 @@
 // Reserves the price of a release before printing starts. Settlement is in `daemon/state/decide/jobs/settle.ts`.
 
+import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import {
   type BoxId,
@@ -212,7 +213,7 @@ function checkRequester(
     findOpenQuestion(view, withoutOptionalQuestion(quoted), job) ??
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
-  const isOwner = by.kind !== "user" || (quoted.payer?.login ?? by.name) === by.name;
+  const isOwner = by.kind !== "user" || !quoted.payer || isUser(by, quoted.payer);
   // Whoever has the first part in hand may say where its rest begins.
   const allowed = job.ticket.resumeAt ? { ...job.ticket, resumeAt: ticket.resumeAt } : job.ticket;
   return isOwner || JSON.stringify(ticket) === JSON.stringify(allowed)

@@ -1,5 +1,6 @@
 // Decides the command with which a budget's head, or an administrator, adds and removes its members. Nobody
 // changes department by it. The members of an activity's budget are those of the activity.
+import { isUser } from "#domain/access/actor.ts";
 import { isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import type { SourceName, UserId } from "#domain/ids.ts";
@@ -151,7 +152,7 @@ const needsApproval = (view: View, owner: BudgetOwner): boolean =>
 
 function isSentByHead(view: View, { by, user }: Command, owner: BudgetOwner): boolean {
   const head = user && view.get(keys.user(user));
-  if (by.kind !== "user" || head?.login !== by.name || !isUserActive(head, view.at)) return false;
+  if (by.kind !== "user" || !head || !isUser(by, head) || !isUserActive(head, view.at)) return false;
   return actsAsHead(view, head, { ...unitOfBudget(view, owner), ...owner });
 }
 

@@ -1,4 +1,5 @@
 // Decides requests for the approval of a print and their answers, and refuses a release that still lacks a yes.
+import { isUser } from "#domain/access/actor.ts";
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, OrderId, PrinterName, UserId } from "#domain/ids.ts";
@@ -151,7 +152,7 @@ export function requestPrintApproval(command: Command<"request-print-approval">,
   const priced = priceForApproval(view, job, printer, ticket, command.engines);
   if (isRefusal(priced)) return priced;
   const isChanged = !isSameTicket(ticket, job.ticket);
-  const isOwner = by.kind === "user" && by.name === priced.payer?.login;
+  const isOwner = by.kind === "user" && isUser(by, priced.payer);
   // Whoever may release a rest may say where it begins.
   const allowed = job.ticket.resumeAt
     ? { ...job.ticket, ...defined({ resumeAt: ticket.resumeAt }) }
@@ -216,13 +217,13 @@ function answerPrintApproval(command: Command<"answer-print-approval">, view: Vi
   const { by, approves, reason } = command;
   const user = command.user && view.get(keys.user(command.user));
   // An administrator or a key must not answer in somebody's name.
-  const isInOwnName = command.user ? by.kind !== "box" && by.name === user?.login : by.kind === "operator";
+  const isInOwnName = command.user ? isUser(by, user) : by.kind === "operator";
   if (!isInOwnName) return refuse("account-authorization-failed");
   const job = view.get(keys.job(command.job));
   const request = job?.approvals?.find(({ number }) => number === command.number);
   const owner = request && view.get(keys.user(request.terms.owner));
   if (!job || !request || !owner) return refuse("rule-approval-over");
-  const mayAnswer = user ? mayApprove(view, request.approver, owner, user.id) : by.name !== owner.login;
+  const mayAnswer = user ? mayApprove(view, request.approver, owner, user.id) : !isUser(by, owner);
   if (!mayAnswer) return refuse("account-authorization-failed");
   if (!isRequestOpen(job, request, view.at)) return refuse("rule-approval-over");
   const state = approves ? "approved" : "declined";

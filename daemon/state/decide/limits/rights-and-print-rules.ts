@@ -1,5 +1,6 @@
 // Stores the print rules, and applies them and the access rights to each release before it is priced.
 
+import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type Quote, type RuledQuote, ruledChanges } from "#domain/jobs/charges/price.ts";
 import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
@@ -20,6 +21,7 @@ import type { User } from "#domain/people/user.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { checkApproversExist, keepNamingTimes } from "#state/limits/print-approvers.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
 import { readRightsOf } from "#state/limits/rights.ts";
@@ -34,6 +36,7 @@ import type { KeyReader, TimedReader, View } from "#state/storage/transaction-vi
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
+import { identifyPeople } from "./people-in-rules.ts";
 
 export interface RuleCommands {
   /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
@@ -51,18 +54,15 @@ function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): Ru
   const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
   if (unknown) return unknown;
   const version = nextVersion(before);
-  const { namedAt: _earlier, ...kept }: Partial<RuleBook> = before ?? {};
-  const namedAt = before && keepNamingTimes(view, command.rules, before);
-  const book = {
-    ...kept,
-    ...defined({ namedAt }),
-    rules: command.rules,
-    zone: command.zone,
-    version,
-    at: view.at,
-    by: command.by.name,
-  };
-  view.addToCount(keys.config, 1);
+  const { namedAt: _earlier, byUser: _author, ...kept }: Partial<RuleBook> = before ?? {};
+  const people = isEveryBoxUpdated(view)
+    ? { rules: identifyPeople(view, command.rules, before?.rules ?? []), ...signatureOf(command.by) }
+    : {
+        rules: command.rules,
+        by: command.by.name,
+        ...defined({ namedAt: before && keepNamingTimes(command.rules, before) }),
+      };
+  const book = { ...kept, ...people, zone: command.zone, version, at: view.at };
   putRuleBook(view, book);
   appendAuditRow(
     view,
@@ -223,7 +223,7 @@ function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at 
     groups: groupsOf(view, user),
     facts,
     ticket,
-    ...(user ? { login: user.login } : {}),
+    ...(user ? { user: user.id, login: user.login } : {}),
     isConfidential: isLabelledConfidential(job),
     ...defined({
       department: user?.department,

@@ -1,4 +1,5 @@
 // Decides users' refund requests. Approving one refunds the charge in the same transaction.
+import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type OrderId, type ReservationId, refundCommandId, rowId, type UserId } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
@@ -79,7 +80,7 @@ function decideRefund(command: Command<"decide-refund">, view: View): RefundRequ
     const refused = refundOnce(refundCommand, view);
     if (refused) return refused;
   }
-  const decision = { amount, ...defined({ pages, granted }), reason, by: by.name, at: view.at };
+  const decision = { amount, ...defined({ pages, granted }), reason, ...signatureOf(by), at: view.at };
   const decided: RefundRequest = { ...request, decision };
   view.put(keys.refundRequest(reservation), decided);
   if (!isGranted) appendAuditRow(view, command, "refund refused", user.login, undefined, reason);

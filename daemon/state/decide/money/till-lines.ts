@@ -1,7 +1,3 @@
-// Writes a till's lines (the entries in its cash book) and their ledger rows. When a till is moved to another
-// box, the former box might be cut off and keep taking money. The till therefore tracks that box's money
-// separately, as a second drawer. Lines from the former box are booked in full, but do not change the amount
-// that the current cashier is expected to count.
 import { defined } from "#domain/defined.ts";
 import {
   type AccountId,
@@ -27,10 +23,10 @@ import {
   tillAccount,
 } from "#domain/money/till.ts";
 import { chooseTillZone, type TillMovement, withClosings, withLine } from "#domain/money/till-bookkeeping.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { userOfLogin } from "../users.ts";
 import { contraLeg } from "./legs.ts";
 
 /** The fields of a till that are needed to write entries in its cash book. */
@@ -89,7 +85,7 @@ function appendTillLineRow(view: View, act: string, by: Actor, line: TillLine): 
     kind: "till",
     by,
     legs: [contraLeg(tillAccount(line.name), moved), contraLeg(contraAccount, money(0 - moved))],
-    ...defined({ user: userOfLogin(view, by.name)?.id }),
+    ...defined({ user: by.user ?? findActingUser(view, by)?.id }),
     login: by.name,
     till: line,
   });

@@ -1,6 +1,7 @@
 // Decides a cashier's commands: open a till, hand money to the accountant, count and close. Live requests are
 // validated; commands replayed from an offline box's journal are booked whatever the till's state, because
 // the money has already moved.
+import { signatureOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { TillName } from "#domain/ids.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
@@ -202,7 +203,7 @@ function writeOpening({ float, topped }: Command<"open-till">, view: View, actio
   const { line } = writeTillLine(view, action, { act: "opened", forms: { cash: supplied } });
   const difference = money(float - cashInDrawer - supplied);
   if (difference !== 0) writeTillLine(view, action, { act: "difference", forms: { cash: difference } });
-  const open = { by: action.by.name, at: view.at, first: line, float, totals: noTotals };
+  const open = { ...signatureOf(action.by), at: view.at, first: line, float, totals: noTotals };
   view.put(keys.tillState(name), { ...tillStateOf(view, name), open });
 }
 

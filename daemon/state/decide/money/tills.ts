@@ -1,6 +1,7 @@
 // Decides the commands that set up tills and those that issue a receipt. Only a till's own box changes the
 // till, so these decisions do not depend on other boxes.
 
+import { isUser, keyNameOf, signatureOf, signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import {
   type CommandId,
@@ -24,11 +25,13 @@ import {
   type Till,
   type TillLine,
   type TillReceipt,
+  type TillSession,
   type TillState,
 } from "#domain/money/till.ts";
 import type { TillMovement } from "#domain/money/till-bookkeeping.ts";
 import type { Vat } from "#domain/money/vat.ts";
 import { gotLoginBy } from "#domain/people/login-spans.ts";
+import type { User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { findActingUser } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -164,10 +167,14 @@ export function findOpenTill(view: View, name: TillName, by: Actor): LocalTill |
   }
   const { open } = localTill.state;
   if (!open) return refuse("till-closed", { name });
-  const cashier = findActingUser(view, open.by);
-  const isOwn =
-    (cashier?.login ?? open.by) === by.name && (!cashier || gotLoginBy(cashier, open.by, open.at));
+  const isOwn = keyNameOf(by) === undefined ? isUser(by, findCashier(view, open)) : by.name === open.by;
   return isOwn || mayCorrectTill(view, by) ? localTill : refuse("till-open", { name, by: open.by });
+}
+
+/** Finds the person who opened a till. An old session has only their login, which may have passed on since. */
+export function findCashier(view: View, open: TillSession): User | undefined {
+  const user = findActingUser(view, signerOf(open));
+  return user && (open.byUser || gotLoginBy(user, open.by, open.at)) ? user : undefined;
 }
 
 /** Says whether an actor may correct the work of cashiers. */
@@ -230,7 +237,7 @@ export function rememberReceipt(
     amount,
     form,
     at: view.at,
-    by: by.name,
+    ...signatureOf(by),
     balance,
     ...defined({ vat, moreVat }),
   };

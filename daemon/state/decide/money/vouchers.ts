@@ -1,5 +1,6 @@
 // Decides the commands for vouchers, which are added in batches and redeemed once. Two boxes that redeem the
 // same voucher conflict on its record, so only one succeeds.
+import { type Signed, signatureOf } from "#domain/access/actor.ts";
 import { isWithinReach } from "#domain/access/role-permissions.ts";
 import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { firstDayOfNextSpan } from "#domain/calendar.ts";
@@ -29,7 +30,7 @@ export interface VoucherCommands {
   /** `index` is the hash of a voucher's code; only this site's boxes can compute it. */
   "add-vouchers": {
     input: {
-      batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">;
+      batch: Omit<VoucherBatch, "count" | "madeAt" | keyof Signed | "ended">;
       cards: readonly { readonly index: string; readonly amount: Money; readonly endsAt?: number }[];
     };
     answer: VoucherBatch;
@@ -80,7 +81,7 @@ function addVouchers(command: Command<"add-vouchers">, view: View): VoucherBatch
   if (count > maxVouchersPerBatch) return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
   if (cards.some(({ amount }) => amount <= 0)) return badInput("amount", "positive");
   for (const { index, ...card } of newCards) view.put(keys.voucher(index), { batch: batch.id, ...card });
-  const after: VoucherBatch = { ...(before ?? { ...batch, madeAt: view.at, by: by.name }), count };
+  const after: VoucherBatch = { ...(before ?? { ...batch, madeAt: view.at, ...signatureOf(by) }), count };
   view.put(keys.voucherBatch(batch.id), after);
   if (!before) appendAuditRow(view, command, "vouchers made", batch.title);
   return after;
@@ -153,7 +154,7 @@ function giveVoucher(command: Command<"give-voucher">, view: View): { amount: Mo
     count: 0,
     imported: true as const,
     madeAt: view.at,
-    by: by.name,
+    ...signatureOf(by),
   };
   const paid = money(-amount);
   const rowFields = { voucher: batch.id, ...taxPayOut(view, id, amount) };

@@ -2,8 +2,6 @@
 import { isLogin, normalizeLogin } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
-import { foldForSearch } from "#domain/search-text.ts";
-import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 
@@ -21,10 +19,6 @@ export function changeLogin(view: View, before: User, change: Logins): Logins | 
     return refuse("field-synced", { field: "login", ...(source && { name: source.name }) });
   if ((view.get(keys.login("local", login)) ?? before.id) !== before.id || view.get(keys.namesakes(login)))
     return refuse("already-exists", { kind: "user", name: login });
-  const rule = readRuleBook(view)?.rules.find(({ when }) =>
-    when.logins?.map(foldForSearch).includes(foldForSearch(before.login)),
-  );
-  if (rule) return refuse("still-in-use", { rule: rule.title ?? rule.id });
   if (view.get(keys.namesakes(before.login))) return { login };
   return { login, logins: [...new Set([...(change.logins ?? before.logins ?? []), before.login])] };
 }

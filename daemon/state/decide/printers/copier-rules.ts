@@ -65,6 +65,7 @@ export function judgeCopies(
     title: "",
     queue: "" as QueueName,
     printer: copier.printer ?? (copier.name as string as PrinterName),
+    user: user.id,
     login: user.login,
     groups: groupsOf(view, user),
     facts: { copiesInside: 1, pages: "", engine: "" },

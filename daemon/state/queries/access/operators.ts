@@ -15,7 +15,7 @@ import {
   type RightsView,
 } from "#state/decide/access/limited-operators.ts";
 import type { LimitedReach } from "#state/decide/access/limited-reach.ts";
-import { findActingKey, findActingUser } from "#state/people/people-behind.ts";
+import { findActingUser } from "#state/people/people-behind.ts";
 import { listUnitsManagedBy } from "#state/people/units.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
@@ -36,11 +36,8 @@ export interface OperatorQueries {
   "user-signing-in-by": { input: { email: string }; answer: User | undefined };
   /** The people with a role who have made this user their delegate. */
   "delegating-operators": { input: { user: UserId }; answer: readonly UserId[] };
-  /**
-   * Tells the key or user that has this name now from any other that had or will have it. Undefined for a
-   * program, and for a name that nobody has.
-   */
-  "actor-identity": { input: { actor: string }; answer: string | undefined };
+  /** Gives an actor who is a person their present login, and none if their account is closed. */
+  "present-actor": { input: { by: Actor }; answer: Actor };
 }
 
 export const operatorQueries: QueryTable<OperatorQueries> = {
@@ -72,8 +69,8 @@ export const operatorQueries: QueryTable<OperatorQueries> = {
       ),
     scope: { whole: "The rights of a person are compared whole." },
   },
-  "actor-identity": {
-    answer: (state, { actor }) => findActingKey(state, actor)?.hash ?? findActingUser(state, actor)?.id,
+  "present-actor": {
+    answer: (state, { by }) => (by.user ? { ...by, name: findActingUser(state, by)?.login ?? "" } : by),
     scope: { whole: "The box asks it about whoever left work for later." },
   },
 };

@@ -1,5 +1,6 @@
 // Queries about the print room and its orders.
 
+import { actorOfUser } from "#domain/access/actor.ts";
 import type { OrderId, UserId } from "#domain/ids.ts";
 import type { PrintRoom, PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
@@ -70,7 +71,7 @@ function listOrderRefusals(
   if (!user || order?.price === undefined) return [];
   const accepted = {
     name: "answer-order",
-    by: { kind: "user", name: user.login },
+    by: actorOfUser("user", user),
     user: user.id,
     order: order.id,
     price: order.price,

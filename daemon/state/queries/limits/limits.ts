@@ -63,6 +63,10 @@ export interface LimitQueries {
   "ineffective-rules": { input: RulesToCheck; answer: LongWork<readonly IneffectiveRule[]> };
 }
 
+const wholeRules = {
+  whole: "Rules act on each other. Their views show an operator only their own, without ids.",
+};
+
 export const limitQueries: QueryTable<LimitQueries> = {
   quotas: {
     answer: (state) => [...state.scan("/q/quota/"), ...readTable(state, "group-quotas").values()],
@@ -99,15 +103,15 @@ export const limitQueries: QueryTable<LimitQueries> = {
       groups ? readRightsOf(state, groups, printer ?? "every") : readAllRights(state, printer),
     scope: "unscoped",
   },
-  rules: { answer: (state) => readRuleBook(state), scope: "unscoped" },
+  rules: { answer: (state) => readRuleBook(state), scope: wholeRules },
   "former-rules": {
     answer: (state) =>
       [...state.scan("/q/rules-before/")]
         .map((book) => joinRuleParts(state, book))
         .sort((a, b) => (b.version ?? 0) - (a.version ?? 0)),
-    scope: "unscoped",
+    scope: wholeRules,
   },
-  "ineffective-rules": { answer: listIneffectiveRules, scope: "unscoped" },
+  "ineffective-rules": { answer: listIneffectiveRules, scope: wholeRules },
 };
 
 function isOwnerInScope({ kind, name }: QuotaOwner, { reach, includesUser, own }: OperatorScope): boolean {

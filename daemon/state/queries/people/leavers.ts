@@ -1,4 +1,5 @@
 // Finds people who have left: by a login that may be somebody else's today, and in the rules that name them.
+import { approverOf, listConditionPeople, type NamedPerson } from "#domain/limits/people-in-rules.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import { hadLogin, listLoginSpans } from "#domain/people/login-spans.ts";
 import type { LoginSpan, User } from "#domain/people/user.ts";
@@ -36,15 +37,16 @@ export const listSpansOf = (state: StateReader, user: User): LoginSpan[] =>
 export const findLoginHolder = (state: StateReader, login: string, at: number): User | undefined =>
   listHolders(state, login).find((user) => hadLogin(listSpansOf(state, user), login, at));
 
-/** Lists the rules that were saved while one of their logins meant somebody who no longer has it. */
+/** Lists the rules that name somebody who has left. */
 export function listLeaverRules(state: StateReader): { title: string; leaver: User }[] {
   const book = readRuleBook(state);
-  return (book?.rules ?? []).flatMap(({ id, title = id, off, when, action }) => {
-    const asked = action.do === "approve" && action.approver.kind === "person" ? [action.approver.name] : [];
-    const leaver = (off ? [] : [...asked, ...(when.logins ?? [])]).map(normalizeLogin).flatMap((login) => {
-      const holder = findLoginHolder(state, login, findNamingTime(book, login));
-      return holder && holder.id !== state.get(keys.login("local", login)) ? [holder] : [];
-    })[0];
-    return leaver ? [{ title, leaver }] : [];
+  const findNamed = ({ login, user }: NamedPerson): User | undefined =>
+    user === undefined
+      ? findLoginHolder(state, normalizeLogin(login), findNamingTime(book, login))
+      : state.get(keys.user(user));
+  return (book?.rules ?? []).flatMap((rule) => {
+    const people = rule.off ? [] : [approverOf(rule) ?? [], listConditionPeople(rule)].flat();
+    const leaver = people.map(findNamed).find((user) => user?.closed);
+    return leaver ? [{ title: rule.title ?? rule.id, leaver }] : [];
   });
 }

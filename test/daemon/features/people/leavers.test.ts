@@ -1,4 +1,5 @@
 // Tests that what a leaver was allowed ends, or is put before an administrator, and never goes to a newcomer.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, SourceName, UserId } from "#domain/ids.ts";
@@ -7,6 +8,7 @@ import { zero } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { listApprovers } from "#state/limits/print-approvers.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
 import { requestApi, startTestApi } from "#test/daemon/http/api-fixture.ts";
 import { setBudget } from "#test/daemon/state/limits/budget-fixtures.ts";
@@ -119,7 +121,10 @@ test("a newcomer does not approve in a leaver's place, and what still names the 
   const approver = { kind: "person", name: "jsmith" } as const;
   const rules = [{ id: "ask", when: {}, action: { do: "approve", approver } }] as const;
   const listAsked = (): UserId[] =>
-    listApprovers({ ...world.reader, at: world.now }, approver, office.find(owner), []).map(({ id }) => id);
+    (readRuleBook(world.reader)?.rules ?? [])
+      .flatMap(({ action }) => (action.do === "approve" ? action.approver : []))
+      .flatMap((asked) => listApprovers({ ...world.reader }, asked, office.find(owner), []))
+      .map(({ id }) => id);
   world.must({ name: "set-rules", by, rules, zone: "UTC" });
   assert.deepEqual(listAsked(), [john]);
   office.leave(john);

@@ -27,14 +27,22 @@ test("a person keeps their credit, their session and their former login under a 
   assert.equal((await ask(it.socket, "POST /users", { login: "ann" })).json.login, "ann");
 });
 
-test("a login that somebody has, or that a rule names, is not changed", async () => {
+test("nobody is given a login that somebody has", async () => {
   await using it = await startFurnishedApi();
   await must(it.socket, "POST /users", { login: "max" });
   await must(it.socket, "PATCH /users/max", { logins: ["maxime"] });
   for (const login of ["MAX", "maxime"])
     assert.equal((await ask(it.socket, "PATCH /users/ann", { login })).status, 409);
-  await must(it.socket, "PUT /rules", {
-    rules: [{ id: "r", title: "No posters", when: { logins: ["ann"] }, action: { do: "refuse" } }],
-  });
-  assert.match((await ask(it.socket, "PATCH /users/ann", { login: "anne" })).text, /No posters/);
+});
+
+test("a rule shows a renamed person's new login, and is saved again as it was read", async () => {
+  await using it = await startFurnishedApi();
+  const naming = (name: string) => [
+    { id: "r", when: { logins: [name] }, action: { do: "approve", approver: { kind: "person", name } } },
+  ];
+  await must(it.socket, "PUT /rules", { rules: naming("ann") });
+  await must(it.socket, "PATCH /users/ann", { login: "anne" });
+  const { rules, version } = (await must(it.socket, "GET /rules")).now;
+  assert.deepEqual(rules, naming("anne"));
+  assert.deepEqual((await must(it.socket, "PUT /rules", { rules, version })).rules, naming("anne"));
 });

@@ -1,8 +1,10 @@
 // Tests which commands an observer (a box that does not vote in the cluster) is allowed to send, given that
 // such a box could be stolen. Each command is in one of three groups: the box can send it on its own, only
 // with a user's browser session, or never.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Actor } from "#domain/access/actor.ts";
 import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import { type BoxId, type CommandId, type ReservationId, type UserId, userAccount } from "#domain/ids.ts";
 import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
@@ -14,7 +16,15 @@ import { ownFeatureLevel } from "#state/feature-levels.ts";
 import type { DrainPosition } from "#state/journal.ts";
 import { JournalBuilder } from "../boxes/journal-builder.ts";
 import { listSuspenseAlarms, suspenseBalanceOf } from "../money/suspense-rows.ts";
-import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, printedEvidence } from "../school.ts";
+import {
+  amelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../school.ts";
 import { box, type World } from "../world.ts";
 import { ann, otherBox, samples } from "./authority-samples.ts";
 
@@ -60,6 +70,20 @@ function isAuthorized(name: CommandName, { from, session, login = "ann" }: Origi
   const outcome = world.execute({ name, by, id: "c-1" as CommandId, ...samples[name][1] } as Command);
   return !isRefusal(outcome) || (outcome.refused !== "browser-needed" && outcome.refused !== "box-observes");
 }
+
+test("a session at an observer proves the id that it claims, and never that a program acts", () => {
+  const world = createCluster();
+  world.must({ name: "change-user", by: operator, user: ann, change: { login: "cli" } });
+  world.from = otherBox;
+  world.session = "of-ann";
+  const isProven = (by: Actor): boolean =>
+    !isRefusal(world.execute({ name: "change-user", by, user: amelie, change: { name: "Amy" } }));
+  assert.deepEqual([{ ...operator, user: ann }, { ...operator, user: amelie }, operator].map(isProven), [
+    true,
+    false,
+    false,
+  ]);
+});
 
 test("a voting box may send the cluster any command, a non-voting box only its own reports or a signed-in user's actions", () => {
   for (const name of Object.keys(samples) as CommandName[]) {

@@ -1,0 +1,123 @@
+// Tests that print rules go on naming the same people when logins change or pass to somebody else.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JobId, UserId } from "#domain/ids.ts";
+import type { Rule } from "#domain/limits/print-rule.ts";
+import { isRefusal } from "#domain/refusal.ts";
+import { raiseRulesToIds } from "#state/decide/limits/people-in-rules.ts";
+import { ownFeatureLevel } from "#state/feature-levels.ts";
+import { mayApprove } from "#state/limits/print-approvers.ts";
+import { readRuleBook } from "#state/limits/rule-books.ts";
+import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
+import {
+  acceptTestJob,
+  amelie,
+  buildDocumentFacts,
+  operator as by,
+  createSchool,
+  hall,
+  jobOf,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const [paul, heir] = ["u-paul", "u-heir"] as [UserId, UserId];
+const approver = { kind: "person", name: "paul" } as const;
+const refusing: Rule = { id: "his", when: { logins: ["paul"] }, action: { do: "refuse" } };
+const asking: Rule = { id: "ask", when: { color: true }, action: { do: "approve", approver } };
+
+function addPaul(world: World, user: UserId): World {
+  world.now += 1_000;
+  world.must({ name: "add-user", by, user, login: "paul", displayName: "Paul", limited: false });
+  return world;
+}
+
+const save = (world: World, ...rules: Rule[]) => world.must({ name: "set-rules", by, zone: "UTC", rules });
+const closePaul = (world: World) =>
+  world.must({ name: "close-user", by, user: paul, jobs: [], reason: "left" });
+const listRules = (world: World) => readRuleBook(world.reader)?.rules ?? [];
+
+function renamePaul(world: World): void {
+  for (const change of [{ login: "pierre" }, { logins: [] }])
+    world.must({ name: "change-user", by, user: paul, change });
+}
+
+function setLevel(world: World, level: number): void {
+  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level }]]));
+}
+
+function isRefusedByRule(world: World, user: UserId): boolean {
+  const job = jobOf(`j${world.revision}`, buildDocumentFacts(1));
+  acceptTestJob(world, { ...job, sender: { ...job.sender, user } });
+  const outcome = world.execute({ name: "reserve", by, job: job.id as JobId, printer: hall, settler: box });
+  return isRefusal(outcome) && outcome.refused === "rule-refuses";
+}
+
+function listApproving(world: World): UserId[] {
+  const owner = world.reader.get(keys.user(amelie))!;
+  const asked = listRules(world).flatMap(({ action }) => (action.do === "approve" ? action.approver : []));
+  return [paul, heir].filter((user) =>
+    asked.some((each) => mayApprove({ ...world.reader }, each, owner, user)),
+  );
+}
+
+test("the rules go on naming a renamed person, and not the newcomer who gets their former login", () => {
+  const world = addPaul(createSchool(), paul);
+  save(world, refusing, asking);
+  renamePaul(world);
+  addPaul(world, heir);
+  assert.deepEqual([isRefusedByRule(world, paul), isRefusedByRule(world, heir)], [true, false]);
+  assert.deepEqual(listApproving(world), [paul]);
+});
+
+test("saving the rules again names no newcomer in a leaver's place, but a new condition does name them", () => {
+  const world = addPaul(createSchool(), paul);
+  save(world, refusing, asking);
+  closePaul(world);
+  addPaul(world, heir);
+  save(world, refusing, asking);
+  assert.deepEqual([isRefusedByRule(world, heir), listApproving(world)], [false, []]);
+  save(world, refusing, { ...refusing, id: "new" });
+  assert.equal(isRefusedByRule(world, heir), true);
+});
+
+test("a login that nobody had when a rule named it means its first holder, and no later one", () => {
+  const world = createSchool();
+  save(world, refusing);
+  assert.equal(isRefusedByRule(addPaul(world, paul), paul), true);
+  renamePaul(world);
+  addPaul(world, heir);
+  assert.deepEqual([isRefusedByRule(world, paul), isRefusedByRule(world, heir)], [true, false]);
+});
+
+test("beside the previous release the rules hold no ids, yet follow a rename and ask no newcomer", () => {
+  const world = addPaul(createSchool(), paul);
+  setLevel(world, ownFeatureLevel - 1);
+  save(world, refusing, asking);
+  renamePaul(world);
+  assert.deepEqual(listRules(world), [{ ...refusing, when: { logins: ["pierre"] } }, asking]);
+  addPaul(world, heir);
+  world.now += 1_000;
+  save(world, asking);
+  assert.deepEqual(listApproving(world), []);
+});
+
+test("rules of the previous release get the ids of those who had their logins when they were saved", () => {
+  const world = addPaul(createSchool(), paul);
+  setLevel(world, ownFeatureLevel - 1);
+  save(world, refusing, asking, { ...refusing, id: "hers", when: { logins: ["amelie", "later"] } });
+  const leaver = closePaul(world);
+  addPaul(world, heir);
+  setLevel(world, ownFeatureLevel);
+  const view = new View((key) => ({ value: world.get(key), revision: 0 }), {
+    ...world.stamp,
+    loginHolder: (login) => (login === "paul" ? leaver : undefined),
+  });
+  raiseRulesToIds(view);
+  world.apply(view.writes);
+  assert.partialDeepStrictEqual(listRules(world), [
+    { users: [paul] },
+    { action: { approver: { user: paul } } },
+    { users: [amelie, null] },
+  ]);
+});
