@@ -6,8 +6,8 @@ import { bundleProgram } from "#image/joined-program.ts";
 
 const variable = "QUOIN_TEST_BOX";
 
-const hostSource = join(import.meta.dirname, "../e2e/support/box-host.ts");
-const answerPipeSource = join(import.meta.dirname, "answer-pipe.ts");
+const hostSource = "test/e2e/support/box-host.ts";
+const answerPipeSource = "test/runner/answer-pipe.ts";
 
 /** Returns the entry point of a box and of its command line. */
 export const boxProgram = (): string =>
@@ -21,7 +21,7 @@ export const answerPipeOption = (): string => `--import=${chooseBundled("answer-
 
 function chooseBundled(name: string, source: string): string {
   const program = process.env[variable];
-  return program === undefined ? source : join(dirname(program), name);
+  return program === undefined ? join(import.meta.dirname, "../..", source) : join(dirname(program), name);
 }
 
 /** Returns the environment that makes test processes start their boxes from `program`. */
@@ -34,8 +34,8 @@ export const boxProgramEnv = (program: string): Readonly<Record<string, string>>
 export async function bundleTestBox(root: string, name = "joined-box"): Promise<string> {
   const folder = join(root, "node_modules/.cache", name);
   const program = await bundleProgram(root, "daemon/main.ts", folder, {
-    host: hostSource,
-    "answer-pipe": answerPipeSource,
+    host: join(root, hostSource),
+    "answer-pipe": join(root, answerPipeSource),
   });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
   return program;
