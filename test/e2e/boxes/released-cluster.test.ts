@@ -1,4 +1,5 @@
-// Tests opening the cluster of a previous release, one of whose boxes was cut off and has a journal to book.
+// Tests opening the cluster of a previous release, one of whose boxes was cut off and has a journal to book. In a
+// sweep, a cluster that skips a release is first offered the update box by box.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -19,11 +20,13 @@ import { systemRandom } from "#runtime/random.ts";
 import { isOlderData } from "#state/feature-levels.ts";
 import { password } from "#test/daemon/http/api-fixture.ts";
 import { sendIpp } from "#test/daemon/ipp/ipp-client.ts";
+import { checkOutRelease } from "#test/released/release-checkout.ts";
 import { type ReleasedCluster, releasedConfig, timeOf } from "#test/released/released-data.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
 import { copyWorkingTree } from "#test/rig/upgrade/next-version.ts";
 import { untilEqualInCluster } from "#test/runner/deadline.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import type { TestBox } from "../support/box-process.ts";
 import { ApiBrowser, outcomeOf } from "../support/browser/api-browser.ts";
@@ -44,12 +47,13 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
     timeout: 600_000,
   }, async () => {
     await using today = await copyWorkingTree();
+    await using old = isSweep && isOlderData(held) ? await checkOutRelease(held.level) : undefined;
     const links = proxyLinks();
     const isExposed = isOlderData(held);
     await using site = await Site.start({
       boxes: 3,
       links,
-      program: today.program,
+      program: (old ?? today).program,
       settings: releasedConfig,
       env: timeOf(held),
       fill: async (box, data) => {
@@ -60,6 +64,7 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
     });
     // All boxes have new ports, as after a move to another network.
     const addresses = site.stations.map((_, i) => links.addressOf(i));
+    if (old) await offerBoxByBox(site, { addresses, program: today.program, level: held.level });
     await site.sendWithRetries(0, "POST", "cluster/search", { addresses });
     await site.reconnect();
     await assertBookedOnce(site, held);
@@ -68,10 +73,45 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
     await assertOnePrinter(site);
 
     await site.stop(observer);
-    await site.restart(observer);
+    await site.restart(observer, today.program);
     await site.reconnect();
     await assertBookedOnce(site, held);
   });
+}
+
+interface Offer {
+  readonly addresses: readonly string[];
+  /** Today's code. The site's own is that of the old release. */
+  readonly program: string;
+  readonly level: number;
+}
+
+/** Each box gets today's code alone, and goes back. Then all get it together. The observer stays cut off. */
+async function offerBoxByBox(site: Site, { addresses, program, level }: Offer): Promise<void> {
+  await site.cutOff(observer);
+  await site.sendWithRetries(0, "POST", "cluster/search", { addresses });
+  const untilLinked = (i: number) => until(async () => (await site.view(i))?.linked, "the voters are linked");
+  for (const voter of [1, 0]) {
+    await untilLinked(voter);
+    await site.stop(voter);
+    await assert.rejects(site.restart(voter, program), /Install 0\.\d+\.0 on every box first/);
+    await site.restart(voter);
+    await untilLinked(voter);
+    assert.equal((await site.view(voter))?.level, level);
+  }
+
+  await site.stop(observer);
+  await site.restart(observer, program);
+  const topUp = { body: { amount: 10_000, reason: "cash" }, once: "on-older-data" };
+  const { outcome } = await site.sendRequest(observer, "POST", "users/amelie/top-ups", topUp);
+  assert.notEqual(outcome, "done", "a box that hears nobody takes no money");
+  await site.stop(observer);
+  await site.restart(observer);
+  assert.equal(await site.isAlone(observer), true);
+
+  for (const i of site.stations.keys()) await site.stop(i);
+  for (const i of site.stations.keys()) await site.restart(i, program);
+  await site.links.heal();
 }
 
 async function assertBookedOnce(site: Site, held: ReleasedCluster): Promise<void> {

@@ -1,17 +1,21 @@
 // Tests opening a previous release's data: users sign in, held jobs print, the ledger is unchanged, and the
-// backup restores.
+// backup restores. In a sweep, an update that skips a release also fails, and the old release comes back.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
-import { mkdir } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
+import { isOlderData } from "#state/feature-levels.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
+import { checkOutRelease } from "#test/released/release-checkout.ts";
 import { type ReleasedData, releasedConfig, timeOf } from "#test/released/released-data.ts";
+import { createPatchedCheckout } from "#test/rig/checkout.ts";
 import { boxProgram } from "#test/runner/box-program.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
+import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import {
   newDirectory,
@@ -66,6 +70,43 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
     });
     await assertHasData(await startTestBox(t, { ...options, data }), { ...held, rows: 0 });
   });
+
+  // The first release's ledger gains an index that the release does not accept.
+  const release = Number(name.slice("data-".length));
+  if (isSweep && release > 1 && isOlderData({ level: release }))
+    test(`after a failed update, release ${name} starts again with its data`, {
+      skip: needs("faketime", "tar"),
+      timeout,
+    }, async (t) => {
+      const directory = await unpackArchive(t, archive);
+      const onData = { ...options, data: join(directory, "data") };
+      const trial = join(directory, "update.json");
+      await using old = await checkOutRelease(release);
+      await using appliance = await createPatchedCheckout([
+        ["daemon/features/updates/updater-requests.ts", "/var/lib/quoin-system/update.json", trial],
+      ]);
+      const takenPort = await startFakePrinter();
+      t.after(() => takenPort.close());
+      const listen = { ipp: "127.0.0.1:0", http: new URL(takenPort.uri).host };
+      await assert.rejects(startBoxProcess({ ...onData, listen }), /in use|listen/);
+
+      await writeFile(trial, JSON.stringify({ state: "trying", at: held.madeAt }));
+      const onTrial = await startBoxProcess({ ...onData, program: appliance.program });
+      await assertHasData(onTrial, held);
+      await assert.rejects(onTrial.quoin("user", "add", "chloe"), /update is in progress/);
+      await onTrial.kill();
+
+      const back = await startBoxProcess({ ...onData, program: old.program });
+      t.after(() => back.kill());
+      await assertHasData(back, held);
+      await back.stop();
+
+      const updated = await startTestBox(t, { ...onData, program: appliance.program });
+      await writeFile(trial, JSON.stringify({ state: "installed", at: held.madeAt }));
+      const addUser = () => updated.quoin("user", "add", "chloe").catch(() => undefined);
+      await until("the box to serve people", addUser);
+      await assertPrintsHeldJobs(t, updated, held);
+    });
 }
 
 async function unpackArchive(t: TestContext, archive: string): Promise<string> {
