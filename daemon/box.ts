@@ -58,7 +58,7 @@ import {
   recordSettingsChanges,
   type SettingsRecord,
 } from "./settings/recorded-settings.ts";
-import { encryptSettingsAfterUpgrade } from "./settings/settings-encryption.ts";
+import { encryptStoredSecrets } from "./settings/settings-encryption.ts";
 import { forgetSiteSecrets, readOwnSettings, undoSettings } from "./settings/settings-file.ts";
 import { openCore } from "./start-up/open-core.ts";
 import { followSharedSettings } from "./start-up/open-settings.ts";
@@ -247,7 +247,7 @@ async function build(
   await waitForMissedErasures(engine, clock);
   if (!raising) await repeatErasuresAfterRestore(base);
   recordSettingChanges(engine, settings, { ...base, keys });
-  await encryptSettingsAfterUpgrade(base);
+  await encryptStoredSecrets(base);
   const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books: ledger.books });
   shutdown.add("presence", prefetchAllowances(access, accounting, printing.spool, box));
   const catchUp = createCatchUp([() => printing.arrivals.caughtUp(), () => ledger.keeper.caughtUp()], clock);

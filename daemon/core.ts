@@ -44,7 +44,7 @@ export interface Core {
   /** The settings of the site and of the other boxes. */
   readonly sharedSettings: Pick<
     SharedSettings,
-    "isOn" | "state" | "of" | "choose" | "listDifferences" | "isOverridden"
+    "state" | "of" | "choose" | "listDifferences" | "isOverridden"
   >;
   readonly currency: string;
   /** The site's time zone, by its IANA name. */

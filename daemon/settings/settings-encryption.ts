@@ -19,7 +19,7 @@ interface EncryptionCore {
  * Encrypts the settings' secrets, and tries again after a failure. A feature whose files hold secrets passes
  * `encryptOwnFiles`, which runs once the box has the key for them.
  */
-export async function encryptSettingsAfterUpgrade(
+export async function encryptStoredSecrets(
   core: EncryptionCore,
   encryptOwnFiles?: () => Promise<unknown>,
 ): Promise<void> {

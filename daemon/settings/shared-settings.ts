@@ -63,11 +63,6 @@ export class SharedSettings {
     this.#records = createRecordReader(parts.copy);
   }
 
-  /** False at the first start of a box, until it has created the state. */
-  get isOn(): boolean {
-    return this.#records.get(keys.meta) !== undefined;
-  }
-
   get state(): SettingsInState {
     const { revision } = this.#parts.copy;
     if (this.#read?.revision !== revision)
@@ -106,7 +101,8 @@ export class SharedSettings {
 
   /** Puts the stored settings in force, before the parts of the box read them. */
   async start(): Promise<void> {
-    if (!this.isOn) return;
+    // At its first start, a box has not created the state yet.
+    if (!this.#records.get(keys.meta)) return;
     this.#startedWith = this.state.head.revision;
     const { box, settings, log } = this.#parts;
     const before = settings.own;

@@ -155,7 +155,7 @@ async function openData({ data, settings: { config }, decideOnKeys, clock, log, 
     decideOnKeys(command, read, { ...stamp, secrecy });
   const hooks = { kill: endProcess, failed: resolve, decide: decideWithSecrecy };
   const sealed = await openEngine({ data, config, version, clock, random, log, shutdown, ...hooks });
-  const texts = createTitleTexts(sealed, titles);
+  const texts = createTitleTexts(titles);
   const engine = withOpenTitles(sealed, texts);
   const opened = await openLedgerFile(data, engine.clustered !== undefined, clock.now());
   const { books } = opened;

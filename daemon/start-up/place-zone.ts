@@ -9,7 +9,6 @@ type ZoneSources = Pick<StartupCore, "accounting" | "role" | "sharedSettings"> &
 
 /** A box's file speaks for the place only while the box works alone. */
 function findChosenZone({ role, settings, sharedSettings }: ZoneSources): string | undefined {
-  if (!sharedSettings.isOn) return undefined;
   const inFile = role === "alone" ? settings.fixed.get("timeZone") : undefined;
   const { value } = inFile ?? sharedSettings.state.find("site", "timeZone") ?? {};
   return typeof value === "string" ? value : undefined;
@@ -28,7 +27,7 @@ export async function recordPlaceZone(
   hasPast: () => boolean,
 ): Promise<boolean> {
   const { accounting, sharedSettings, box } = core;
-  if (!sharedSettings.isOn || !sharedSettings.state.head.isCompared) return true;
+  if (!sharedSettings.state.head.isCompared) return true;
   const recorded = accounting.query({ name: "calendar" }).zone;
   const zone = findChosenZone(core) ?? recorded ?? core.zone;
   if (zone === recorded) return true;

@@ -15,7 +15,7 @@ export interface TitleTexts {
   open(json: string): string;
 }
 
-export const createTitleTexts = (_engine: Engine, titles: TitleCipher): TitleTexts => ({
+export const createTitleTexts = (titles: TitleCipher): TitleTexts => ({
   encrypt: (json) => titles.encryptIn(json),
   open: (json) => titles.openIn(json),
 });

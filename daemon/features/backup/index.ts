@@ -3,7 +3,7 @@
 import type { OpenLedger } from "#books/ledger-reader.ts";
 import type { Cluster } from "#boxes/cluster.ts";
 import type { StartupCore } from "#core.ts";
-import { encryptSettingsAfterUpgrade } from "#settings/settings-encryption.ts";
+import { encryptStoredSecrets } from "#settings/settings-encryption.ts";
 import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
 import { encryptReplacedSecrets } from "./restore/replaced-secrets.ts";
 import type { BackupService } from "./service.ts";
@@ -36,7 +36,7 @@ export async function start(
   core: StartupCore,
   { ledger, engine, cluster, signIn, ...restoring }: BackupNeeds,
 ): Promise<BackupService> {
-  await encryptSettingsAfterUpgrade(core, () => encryptReplacedSecrets(core.data));
+  await encryptStoredSecrets(core, () => encryptReplacedSecrets(core.data));
   const { books, keeper, verifier } = ledger;
   const parts = { ...core, verifier, backup: createBackupWriter({ ...core, ...ledger, engine, cluster }) };
   const { backup, takeBackup } = createBackups(parts);

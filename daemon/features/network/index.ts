@@ -6,7 +6,7 @@ import type { StartupCore } from "#core.ts";
 import { type Addresses, isExternalHost } from "#runtime/network/addresses.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import { announcedEndpoint, type ListenAddresses, usesTls } from "#settings/listen-addresses.ts";
-import { encryptSettingsAfterUpgrade } from "#settings/settings-encryption.ts";
+import { encryptStoredSecrets } from "#settings/settings-encryption.ts";
 import { keys } from "#state/storage/keys.ts";
 import { CertificateFiles } from "./certificates/certificate-files.ts";
 import { reachOtherBoxes, serveOtherBoxes } from "./certificates/certificate-peers.ts";
@@ -67,7 +67,7 @@ export async function start(
     log: log.child("network"),
   });
   shutdown.add("network", () => network.stop());
-  await encryptSettingsAfterUpgrade(core, () => new CertificateFiles(core.data).encryptSecrets());
+  await encryptStoredSecrets(core, () => new CertificateFiles(core.data).encryptSecrets());
   const certificates = await Certificates.open({
     ...core,
     boxName: config.box.name,
