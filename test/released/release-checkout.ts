@@ -5,37 +5,47 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Checkout, type Replacement, replaceTexts } from "#test/rig/checkout.ts";
 
-/** The commit of the second release, whose feature level is 2. */
-const secondRelease = "2ca19fdc611ac4f04755301e64888554754a2050";
-/** The commit of the last release, which `npm run release` sets. */
-const lastRelease = "8c27da1451f05d5d2f18c407656c63565140db91";
+/** The commit of each release, whose number is also its feature level. `npm run release` adds to the list. */
+const releases: readonly string[] = [
+  "e78bf264c8cdbba379464a849b0a67a1ac4612ec",
+  "2ca19fdc611ac4f04755301e64888554754a2050",
+  "fcd1102adf1858c4d6b565945f58bf92460e5799",
+  "c13794d3260006e0395576c4f315838ac2013936",
+  "8c27da1451f05d5d2f18c407656c63565140db91",
+];
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
 
-/** Returns the reason to skip a test, in a copy of the repository that lacks the release's commit. */
-export const needsSecondRelease = (): string | false =>
-  spawnSync("git", ["-C", root, "cat-file", "-e", secondRelease]).status !== 0 &&
+/** Returns the reason to skip a test, in a copy of the repository that lacks the releases' commits. */
+export const needsHistory = (): string | false =>
+  spawnSync("git", ["-C", root, "cat-file", "-e", `${releases[0]}`]).status !== 0 &&
   "needs the repository's history: git fetch --unshallow";
 
-export const checkOutSecondRelease = (): Promise<Checkout> => checkOut(secondRelease, []);
-
-export const checkOutLastRelease = (replaced: readonly Replacement[] = []): Promise<Checkout> =>
-  checkOut(lastRelease, replaced);
-
-/** A release runs with this checkout's packages, and has no pages here. */
-async function checkOut(commit: string, replaced: readonly Replacement[]): Promise<Checkout> {
-  const planted = join(root, ".planted");
-  await mkdir(planted, { recursive: true });
-  const into = await mkdtemp(join(planted, "release-"));
-  const archive = join(into, "release.tar");
-  const parts = ["daemon", "cluster", "devices", "config", "package.json"];
-  await run("git", ["-C", root, "archive", "--output", archive, commit, ...parts]);
-  await run("tar", ["-C", into, "-xf", archive]);
-  await run("cp", ["-al", join(root, "node_modules"), into]);
+export async function checkOutRelease(
+  number: number,
+  replaced: readonly Replacement[] = [],
+): Promise<Checkout> {
+  const into = await unpackCommit(releases[number - 1] ?? `release ${number}`);
   await replaceTexts(into, replaced);
   return {
     program: join(into, "daemon/main.ts"),
     [Symbol.asyncDispose]: () => rm(into, { recursive: true, force: true }),
   };
+}
+
+export const checkOutLastRelease = (replaced: readonly Replacement[] = []): Promise<Checkout> =>
+  checkOutRelease(releases.length, replaced);
+
+/** Returns the folder, with the box's code and `more`. That code runs with this checkout's packages, and has no pages. */
+export async function unpackCommit(commit: string, more: readonly string[] = []): Promise<string> {
+  const planted = join(root, ".planted");
+  await mkdir(planted, { recursive: true });
+  const into = await mkdtemp(join(planted, "release-"));
+  const archive = join(into, "release.tar");
+  const parts = ["daemon", "cluster", "devices", "config", "package.json", ...more];
+  await run("git", ["-C", root, "archive", "--output", archive, commit, ...parts]);
+  await run("tar", ["-C", into, "-xf", archive]);
+  await run("cp", ["-al", join(root, "node_modules"), into]);
+  return into;
 }

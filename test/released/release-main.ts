@@ -92,7 +92,7 @@ async function writeChecksums(): Promise<void> {
 /** A cluster is recorded from the release's commit, so its record needs a second one. */
 function recordCluster(): void {
   const file = `${records}/release-checkout.ts`;
-  writeFileSync(file, readFileSync(file, "utf8").replace(/(?<=const lastRelease = ")\w+/, released));
+  writeFileSync(file, readFileSync(file, "utf8").replace("\n];", `\n  "${released}",\n];`));
   run(process.execPath, `${records}/write-cluster.ts`, `${records}/cluster-${number}`);
   commit(`Record a cluster of release ${version}`);
 }

@@ -5,16 +5,12 @@ import { cp } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { acceptedDifferences } from "#test/released/old-programs/accepted-differences.ts";
-import {
-  bundleNewCode,
-  checkOutWithNewCode,
-  type NewCode,
-  needsHistory,
-} from "#test/released/old-programs/checkout.ts";
+import { bundleNewCode, checkOutWithNewCode, type NewCode } from "#test/released/old-programs/checkout.ts";
 import { listProblems, type Outcome } from "#test/released/old-programs/differences.ts";
 import { runOldTests } from "#test/released/old-programs/old-tests.ts";
 import { listOutsideTests } from "#test/released/old-programs/outside-tests.ts";
 import { listSamples, runSampleScript } from "#test/released/old-programs/samples.ts";
+import { needsHistory } from "#test/released/release-checkout.ts";
 import { createPatchedCheckout } from "#test/rig/checkout.ts";
 import { needs } from "#test/setup/tools.ts";
 

@@ -2,11 +2,12 @@
 // client, fakes and test helpers stay as they were.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceTexts } from "#test/rig/checkout.ts";
 import { boxProgramEnv, bundleTestBox } from "#test/runner/box-program.ts";
 import { etcdBinary } from "#test/setup/etcd.ts";
+import { unpackCommit } from "../release-checkout.ts";
 
 /** The code that old programs run against. */
 export interface NewCode {
@@ -25,11 +26,6 @@ const repository = join(import.meta.dirname, "../../..");
 const git = (...args: string[]): string =>
   execFileSync("git", ["-C", repository, ...args], { encoding: "utf8" }).trim();
 
-/** Returns the reason to skip a test, in a clone whose first commit seems to have added every sample. */
-export const needsHistory = (): string | false =>
-  git("rev-parse", "--is-shallow-repository") === "true" &&
-  "needs the repository's history: git fetch --unshallow";
-
 export const bundleNewCode = async (root: string): Promise<NewCode> => ({
   root,
   program: await bundleTestBox(root, "box-for-old-programs"),
@@ -38,23 +34,11 @@ export const bundleNewCode = async (root: string): Promise<NewCode> => ({
 /** Unpacks the commit that added a sample, such as `data-2`, and thus the script that wrote it. */
 export async function checkOutWithNewCode(sample: string, code: NewCode): Promise<OldCheckout> {
   const commit = git("log", "-1", "--format=%H", "--diff-filter=A", "--", `test/released/${sample}.json`);
-  const root = await unpack(commit);
+  const root = await unpackCommit(commit, ["image", "test"]);
   await forwardEntryPoints(root, code);
   await allowAdditionsInAnswers(root);
   const env = { ...boxProgramEnv(code.program), QUOIN_ETCD: etcdBinary() ?? "" };
   return { root, env, [Symbol.asyncDispose]: () => rm(root, { recursive: true, force: true }) };
-}
-
-/** Returns the folder. The old programs run with this checkout's packages. */
-async function unpack(commit: string): Promise<string> {
-  await mkdir(join(repository, ".planted"), { recursive: true });
-  const root = await mkdtemp(join(repository, ".planted/programs-"));
-  const archive = join(root, "release.tar");
-  const parts = ["daemon", "cluster", "devices", "config", "image", "test", "package.json"];
-  git("archive", "--output", archive, commit, ...parts);
-  execFileSync("tar", ["-C", root, "-xf", archive]);
-  execFileSync("cp", ["-al", join(repository, "node_modules"), root]);
-  return root;
 }
 
 async function forwardEntryPoints(root: string, code: NewCode): Promise<void> {

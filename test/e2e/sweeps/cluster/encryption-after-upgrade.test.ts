@@ -15,7 +15,7 @@ import { type BoxProcess, newDirectory, removeDirectory } from "#test/e2e/suppor
 import { addAdministrator } from "#test/e2e/support/browser/console.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
 import { restartBoxProcess } from "#test/e2e/support/hall.ts";
-import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
+import { checkOutRelease, needsHistory } from "#test/released/release-checkout.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
 
@@ -57,10 +57,10 @@ async function assertHasSecrets({ client }: BoxProcess): Promise<void> {
 }
 
 test("an upgraded box encrypts all passwords that the second release stored in plain text", {
-  skip: needs("tar") || needsSecondRelease(),
+  skip: needs("tar") || needsHistory(),
   timeout: 480_000,
 }, async (t) => {
-  await using release = await checkOutSecondRelease();
+  await using release = await checkOutRelease(2);
   const data = await newDirectory();
   const backups = await newDirectory();
   const current = { args: ["--https", "127.0.0.1:0"] };

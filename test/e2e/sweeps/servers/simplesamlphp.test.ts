@@ -13,7 +13,7 @@ import { asksForPassword, FormBrowser, type Visited } from "#test/e2e/identity-p
 import { namedConfig, readAdvice, startNamedBox } from "#test/e2e/identity-providers/named-box.ts";
 import { startBoxProcess } from "#test/e2e/support/box-process.ts";
 import { listFilesWith } from "#test/e2e/support/file-search.ts";
-import { checkOutSecondRelease, needsSecondRelease } from "#test/released/release-checkout.ts";
+import { checkOutRelease, needsHistory } from "#test/released/release-checkout.ts";
 import { proxyLinks } from "#test/rig/proxies.ts";
 import { Site, until } from "#test/rig/site.ts";
 import { untilEqualInCluster } from "#test/runner/deadline.ts";
@@ -105,9 +105,9 @@ test(
 
 test("after an upgrade from version 2, users still sign in by SAML without any change at the identity provider", {
   ...options,
-  skip: options.skip || needs("tar") || needsSecondRelease(),
+  skip: options.skip || needs("tar") || needsHistory(),
 }, async (t) => {
-  await using release = await checkOutSecondRelease();
+  await using release = await checkOutRelease(2);
   const { box, origin, ownMetadata } = await startNamedBox(t, ["amelie", "bruno"], {
     program: release.program,
   });
