@@ -154,7 +154,7 @@ test("a stuck job is deleted and restored in three clicks, and without undo its 
   await untilEqual("the job to be gone", async () => (await fetchHeldJobs(box)).length, 0);
   const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
-    [row?.by, row?.reason, row?.title],
+    [{ kind: row?.by.kind, name: row?.by.name }, row?.reason, row?.title],
     [{ kind: "operator", name: "odile" }, "bloquée depuis lundi", ""],
   );
   const timeline = await box.client.call("GET /api/v1/users/{login}/timeline", {

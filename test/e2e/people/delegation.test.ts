@@ -61,7 +61,8 @@ test("a delegate's card shows the owner's jobs, and the owner pays", async (t) =
   await waitForScreen(box, /Amélie.* · Contract.*0\.30/);
   await pressKeys(box, "1##");
   const [row] = await waitForEndedJobs(box);
-  assert.deepEqual([row?.login, row?.by, row?.charged], ["amelie", { kind: "user", name: "odile" }, 3_000]);
+  const odile = { kind: "user", name: "odile", user: (await fetchUser(box, "odile")).id };
+  assert.deepEqual([row?.login, row?.by, row?.charged], ["amelie", odile, 3_000]);
   assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box, "odile")).balance], [47_000, 0]);
   await box.quoin("delegation", "remove", "amelie", "odile");
   await printJob(box.ready.ipp, buildCalibrationPdf("Contract"), "amelie", "Letter");
@@ -190,7 +191,7 @@ test("at the terminal an operator can see and print another user's job with card
   await waitForScreen(box, /Amélie.* · Contract/);
   await pressKeys(box, "1##");
   const [row] = await waitForEndedJobs(box);
-  assert.deepEqual([row?.login, row?.by], ["amelie", { kind: "user", name: "odile" }]);
+  assert.deepEqual([row?.login, row?.by.kind, row?.by.name], ["amelie", "user", "odile"]);
 });
 
 test("the touch screen and the portal list delegated jobs under their owner's name", {

@@ -200,7 +200,10 @@ test("a signed-in administrator has the admin token's powers, under their own na
   const topUp = { body: { amount: 10_000, reason: "cash" }, headers: { "idempotency-key": "till-2026-1" } };
   assert.equal((await requestApi(bernard, "POST", "/api/v1/users/ann/top-ups", topUp)).status, 200);
   const row = it.box.world.rows.at(-1);
-  assert.deepEqual([row?.kind, row?.by], ["top-up", { kind: "operator", name: "bernard" }]);
+  assert.deepEqual(
+    [row?.kind, row?.by],
+    ["top-up", { kind: "operator", name: "bernard", user: "u-bernard" }],
+  );
   assert.equal(
     (await requestApi(bernard, "POST", "/api/v1/backups", { body: { file: "/srv/x" } })).json.code,
     "not-allowed",

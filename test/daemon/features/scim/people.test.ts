@@ -152,7 +152,7 @@ test("SCIM pushes run as the token's creator, and stop when that person loses th
   const added = [...site.it.box.world.scan("/k/row/")].find(
     (row) => row.kind === "audit" && row.subject === "nora",
   );
-  assert.deepEqual(added?.by, { kind: "operator", name: "boss" });
+  assert.deepEqual(added?.by, { kind: "operator", name: "boss", user: "u-boss" });
   await site.addUser("omar");
   await must(site.other, "PATCH /users/boss", { scope: { sites: ["north"] } });
   assert.equal((await site.push("GET /Users")).status, 403);
