@@ -113,7 +113,7 @@ test("the session response lists its user's permissions", async () => {
   const cashier = await permissions("carl", ["cashier"]);
   assert.ok(cashier.includes("money.add") && !cashier.includes("people.change"));
   assert.ok((await permissions("bernard", ["administrator"])).includes("cluster.change"));
-  assert.deepEqual(await permissions("api", ["cashier"]), [], "programs have that name");
+  assert.deepEqual(await permissions("api", ["cashier"]), cashier, "a login is no program's");
 });
 
 test("a delegate can access the delegating user's documents in the portal until the delegation ends", async () => {

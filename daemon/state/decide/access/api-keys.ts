@@ -34,8 +34,7 @@ type Command<N extends keyof ApiKeyCommands> = CommandOf<ApiKeyCommands, N>;
 const listApiKeys = (view: KeyReader): Readonly<Record<string, ApiKey>> => view.get(keys.apiKeys) ?? {};
 
 /** Finds an API key by its name, also an expired one. */
-export const apiKeyOf = (view: KeyReader, name: string): ApiKey | undefined =>
-  entryOf(listApiKeys(view), name);
+const apiKeyOf = (view: KeyReader, name: string): ApiKey | undefined => entryOf(listApiKeys(view), name);
 
 function addApiKey(command: Command<"add-api-key">, view: View): ApiKey | Refusal {
   const { name, hash, scopes } = command.key;
