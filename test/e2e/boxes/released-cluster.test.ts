@@ -94,7 +94,7 @@ async function offerBoxByBox(site: Site, { addresses, program, level }: Offer): 
   for (const voter of [1, 0]) {
     await untilLinked(voter);
     await site.stop(voter);
-    await assert.rejects(site.restart(voter, program), /Install 0\.\d+\.0 on every box first/);
+    assert.match(await runUntilExit(site, voter, program), /Install 0\.\d+\.0 on every box first/);
     await site.restart(voter);
     await untilLinked(voter);
     assert.equal((await site.view(voter))?.level, level);
@@ -112,6 +112,16 @@ async function offerBoxByBox(site: Site, { addresses, program, level }: Offer): 
   for (const i of site.stations.keys()) await site.stop(i);
   for (const i of site.stations.keys()) await site.restart(i, program);
   await site.links.heal();
+}
+
+/** Returns what the box said. It exits during its start, or later if its neighbour was slow to answer. */
+async function runUntilExit(site: Site, i: number, program: string): Promise<string> {
+  const refusal = await site.restart(i, program).catch(String);
+  if (refusal) return refusal;
+  const box = site.running(i);
+  await box.exited;
+  await site.stop(i);
+  return box.log();
 }
 
 async function assertBookedOnce(site: Site, held: ReleasedCluster): Promise<void> {
