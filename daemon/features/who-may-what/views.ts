@@ -11,10 +11,10 @@ import {
   printerFunctions,
   type Ticks,
 } from "#domain/limits/access-right.ts";
-import { mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
+import { approverOf, listConditionPeople, mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { RuleBook } from "#domain/limits/print-rule.ts";
 import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "#domain/limits/quota.ts";
-import { byNameOf, findAuthor, findNameByLogin } from "#http/person-names.ts";
+import { byNameOf, findAuthor, findNameByLogin, userNameOf } from "#http/person-names.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
 import type { Language } from "#words/index.ts";
@@ -144,8 +144,14 @@ export function namePeopleInRules(
   core: Core,
   { rules }: RulesView,
 ): Promise<{ login: string; name: string }[]> {
-  return mapInTurns([...new Set(rules.flatMap(listLoginsInRule))], (login) => ({
-    login,
-    name: findNameByLogin(core, login, core.clock.now()) ?? login,
-  }));
+  const stored = core.accounting.query({ name: "rules" })?.rules ?? [];
+  const named = stored.flatMap((rule) => listConditionPeople(rule).concat(approverOf(rule) ?? []));
+  const ids = new Map(named.map(({ login, user }) => [login, user]));
+  return mapInTurns([...new Set(rules.flatMap(listLoginsInRule))], (login) => {
+    const user = ids.get(login);
+    const name = user
+      ? userNameOf(core, { user, login }).userName
+      : findNameByLogin(core, login, core.clock.now());
+    return { login, name: name ?? login };
+  });
 }

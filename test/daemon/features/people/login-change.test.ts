@@ -35,6 +35,16 @@ test("nobody is given a login that somebody has", async () => {
     assert.equal((await ask(it.socket, "PATCH /users/ann", { login })).status, 409);
 });
 
+test("the rules show a leaver's name, and not that of the newcomer who got their login", async () => {
+  await using it = await startFurnishedApi();
+  await must(it.socket, "PUT /rules", {
+    rules: [{ id: "r", when: { logins: ["ann"] }, action: { do: "black" } }],
+  });
+  await must(it.socket, "DELETE /users/ann");
+  await must(it.socket, "POST /users", { login: "ann", name: "Ann Newcomer" });
+  assert.deepEqual((await must(it.socket, "GET /rules")).people, [{ login: "ann", name: "Ann Martin" }]);
+});
+
 test("a rule shows a renamed person's new login, and is saved again as it was read", async () => {
   await using it = await startFurnishedApi();
   const naming = (name: string) => [
