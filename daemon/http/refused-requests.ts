@@ -2,7 +2,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { isRefusalOfRight, type Requester, WatchedRequest } from "#access/refusal-events.ts";
 import type { Core } from "#core.ts";
-import { actorOfKey } from "#domain/access/api-key.ts";
+import { actorOfKey } from "#domain/access/actor.ts";
 import { clientAddressOf } from "#runtime/network/client-address.ts";
 import type { Principal } from "./caller-authentication.ts";
 import { accessProblemStatus, type Problem } from "./error-responses.ts";

@@ -1,6 +1,5 @@
 // Names whoever acted: a person, an API key, a program or a box.
-import { programNames } from "#domain/access/actor.ts";
-import { keyOfActor } from "#domain/access/api-key.ts";
+import { keyOfActor, programNames } from "#domain/access/actor.ts";
 import { type Language, say } from "./say.ts";
 
 const boxId = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;

@@ -1,8 +1,6 @@
 // Identifies who acts. A person is told by their id, since a login can change or pass to somebody else.
 import { defined } from "../defined.ts";
 import type { UserId } from "../ids.ts";
-import type { User } from "../people/user.ts";
-import { keyOfActor } from "./api-key.ts";
 
 /** A person acting for themselves (`user`) or as staff (`operator`), a program or key (`operator`), or a box. */
 export interface Actor {
@@ -13,7 +11,10 @@ export interface Actor {
   readonly user?: UserId;
 }
 
-type Person = Pick<User, "id" | "login">;
+interface Person {
+  readonly id: UserId;
+  readonly login: string;
+}
 
 export const actorOfUser = (kind: "user" | "operator", { id, login }: Person): Actor => ({
   kind,
@@ -31,6 +32,17 @@ const isAmong = (names: readonly string[], { kind, name, user }: Actor): boolean
 /** A person whose login is a program's name is no program. */
 export const isProgram = (by: Actor): boolean => isAmong(programNames, by);
 export const isTrustedProgram = (by: Actor): boolean => isAmong(trustedProgramNames, by);
+
+/**
+ * Prefix of the name under which an API key's actions are recorded. It cannot clash with a login, because
+ * logins have no colon.
+ */
+const actorPrefix = "key:";
+/** Returns the actor name under which an API key's actions are recorded. */
+export const actorOfKey = (name: string): string => `${actorPrefix}${name}`;
+/** Returns the API key's name from an actor name, or undefined if the actor is not a key. */
+export const keyOfActor = (actor: string): string | undefined =>
+  actor.startsWith(actorPrefix) ? actor.slice(actorPrefix.length) : undefined;
 
 /** Returns the name of the API key that acts, if it is one. */
 export const keyNameOf = ({ kind, name, user }: Actor): string | undefined =>

@@ -48,17 +48,6 @@ export const maxApiKeys = 500;
 /** Prefix of every key's token, so that secret scanners can recognise a leaked one. */
 export const keyPrefix = "quoin_";
 
-/**
- * Prefix of the name under which an API key's actions are recorded. It cannot clash with a login, because
- * logins have no colon.
- */
-const actorPrefix = "key:";
-/** Returns the actor name under which an API key's actions are recorded. */
-export const actorOfKey = (name: string): string => `${actorPrefix}${name}`;
-/** Returns the API key's name from an actor name, or undefined if the actor is not a key. */
-export const keyOfActor = (actor: string): string | undefined =>
-  actor.startsWith(actorPrefix) ? actor.slice(actorPrefix.length) : undefined;
-
 /** Whether a key has reached its own end, or the end of its maker's rights. */
 export const isKeyExpired = (
   { endsAt, makerEndsAt }: Pick<ApiKey, "endsAt" | "makerEndsAt">,

@@ -4,8 +4,7 @@
 import { defined } from "../defined.ts";
 import type { BoxId, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
-import { type Actor, signerOf } from "./actor.ts";
-import { keyOfActor } from "./api-key.ts";
+import { type Actor, keyOfActor, signerOf } from "./actor.ts";
 
 /** Limits above which an action needs a second administrator's approval. An absent limit does not apply. */
 export interface ApprovalRule {

@@ -254,9 +254,6 @@ export function limitsOf(
   });
 }
 
-export const isEverybody = ({ kind, name }: QuotaOwner): boolean =>
-  kind === "group" && name === defaultRightsGroup;
-
 /** Lists the limits of a quota, one for each unit that it limits. */
 export const limitsIn = (quota: Quota): readonly UserLimit[] =>
   quotaUnits.flatMap((unit) => {

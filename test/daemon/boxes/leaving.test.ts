@@ -29,7 +29,7 @@ function leaveWithoutAnswer(t: TestContext, afterwards: Error, forget = false) {
     revision: () => 1,
     fetchHealth: async () => {
       if (hasAsked) throw afterwards;
-      return { revision: 1, version: "1", undrained: 0, at: systemClock.now(), executor: true };
+      return { revision: 1, version: "1", undrained: 0, at: 0, executor: true };
     },
     clock: systemClock,
     log,

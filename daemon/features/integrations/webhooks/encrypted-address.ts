@@ -1,3 +1,4 @@
+// Encrypts the user name and password in a webhook's address.
 import type { Webhook } from "#domain/reports/webhook.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 

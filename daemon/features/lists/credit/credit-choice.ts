@@ -1,3 +1,4 @@
+// Turns what an operator says of a list's balances into the terms under which they are booked.
 import { type CreditOrigin, creditOrigins, defaultLastDay } from "#domain/money/credit-origin.ts";
 import type { Source } from "#domain/people/user-source.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";

@@ -1,7 +1,6 @@
 // Queries about what was pushed by SCIM.
 
-import { type Actor, actorOfUser } from "#domain/access/actor.ts";
-import { actorOfKey } from "#domain/access/api-key.ts";
+import { type Actor, actorOfKey, actorOfUser } from "#domain/access/actor.ts";
 import type { SourceName } from "#domain/ids.ts";
 import type { ScimToken } from "#domain/people/user-source.ts";
 import { findOperator } from "#state/decide/access/limited-operators.ts";

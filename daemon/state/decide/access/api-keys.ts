@@ -1,8 +1,8 @@
 // Decides the commands that create, take over and revoke API keys and record their use.
 
 import { listRecent, withRecent } from "#domain/access/account-control.ts";
-import { type Actor, keyNameOf } from "#domain/access/actor.ts";
-import { type ApiKey, actorOfKey, maxApiKeys } from "#domain/access/api-key.ts";
+import { type Actor, actorOfKey, keyNameOf } from "#domain/access/actor.ts";
+import { type ApiKey, maxApiKeys } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";

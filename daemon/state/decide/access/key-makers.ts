@@ -1,6 +1,6 @@
 // Ties API keys to the rights of their makers, whichever command changes those rights.
-import { isProgram, isUser, signerOf } from "#domain/access/actor.ts";
-import { type ApiKey, isKeyExpired, keyOfActor, makerOf } from "#domain/access/api-key.ts";
+import { isProgram, isUser, keyOfActor, signerOf } from "#domain/access/actor.ts";
+import { type ApiKey, isKeyExpired, makerOf } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
 import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { findActingUser, traceFirstMaker } from "#state/people/people-behind.ts";

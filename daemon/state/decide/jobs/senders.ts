@@ -1,3 +1,4 @@
+// Decides what the box remembers about senders, and takes jobs from people who did not send them.
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { type Job, mayDisown, type Sender, waitingReasons } from "#domain/jobs/job.ts";

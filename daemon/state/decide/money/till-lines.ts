@@ -1,3 +1,7 @@
+// Writes a till's lines (the entries in its cash book) and their ledger rows. When a till is moved to another
+// box, the former box might be cut off and keep taking money. The till therefore tracks that box's money
+// separately, as a second drawer. Lines from the former box are booked in full, but do not change the amount
+// that the current cashier is expected to count.
 import { defined } from "#domain/defined.ts";
 import {
   type AccountId,

@@ -9,10 +9,10 @@ test("the private /tmp of a systemd service is told from a container's /tmp and 
     "455 412 0:35 /systemd-private-5f0c-quoin.service-Xq1/tmp /tmp rw shared:9 - tmpfs tmpfs rw",
     "456 412 8:2 /var/tmp/systemd-private-5f0c-quoin.service-b7K/tmp /var/tmp rw - ext4 /dev/sda2 rw",
   ].join("\n");
-  const files = ["/tmp/a.backup", "/var/tmp/night/a.backup", "/srv/a.backup", "/tmpfiles/a.backup"];
+  const files = ["/tmp", "/var/tmp/night", "/srv", "/tmpfiles"].map((folder) => `${folder}/a.backup`);
   assert.deepEqual(
     files.map((file) => findPrivateTmp(file, service)),
     ["/tmp", "/var/tmp", undefined, undefined],
   );
-  assert.equal(findPrivateTmp("/tmp/a.backup", "90 80 0:50 / /tmp rw - tmpfs tmpfs rw\n"), undefined);
+  assert.equal(findPrivateTmp(files[0] ?? "", "90 80 0:50 / /tmp rw - tmpfs tmpfs rw\n"), undefined);
 });

@@ -1,10 +1,10 @@
 // Tests when a box raises data that is older than the previous release, and when it gives up instead.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setImmediate } from "node:timers/promises";
 import type { NeighbourStatus } from "#boxes/health-polling.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { prepareRaising, type RaisingParts } from "#features/updates/older-data.ts";
+import { waitForNextTurn } from "#runtime/event-loop.ts";
 import { guardOlderData } from "#start-up/older-data-guard.ts";
 import type { Command } from "#state/commands.ts";
 import { previousRelease } from "#state/feature-levels.ts";
@@ -46,10 +46,10 @@ function setUp(machine: { neighbour?: NeighbourStatus; isOnTrial?: boolean }) {
   const pass = async (ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 1_000) {
       clock.advance(1_000);
-      await setImmediate();
+      await waitForNextTurn();
     }
   };
-  return { parts, pass, seen, level: () => parts.accounting.query({ name: "level" }) };
+  return { world, parts, pass, seen, level: () => parts.accounting.query({ name: "level" }) };
 }
 
 test("a lone box raises older data only once it has started", async () => {
@@ -57,6 +57,18 @@ test("a lone box raises older data only once it has started", async () => {
   const raising = await prepareRaising(parts);
   assert.equal(level(), 4);
   assert.deepEqual([await raising.begin(), level()], [true, previousRelease.level]);
+});
+
+test("a box that has restored an old backup keeps the queues' UUIDs of the box that made it", async () => {
+  const { parts, world } = setUp({});
+  world.apply(
+    new Map([
+      [keys.box(library), { id: library, name: "library", joinedAt: 5, awaited: true }],
+      [keys.box(box), { id: box, name: "hall", replaces: library }],
+    ]),
+  );
+  await (await prepareRaising(parts)).begin();
+  assert.partialDeepStrictEqual(world.get(keys.meta), { sharedUuids: { box: library } });
 });
 
 test("a lone appliance raises older data only after the update's trial, and then restarts", async () => {
@@ -105,15 +117,17 @@ test("a box stops without raising its data when a silent neighbour turns out to 
   assert.equal(level(), 4);
 });
 
-test("on older data the charge of a finished print is postponed, and an operator's change is refused", async () => {
+test("on older data a print's charge and a device's debit are postponed, and an operator's change is refused", async () => {
   const propose = guardOlderData(
     () => assert.fail("a command was sent"),
     () => 7,
   );
-  await assert.rejects(propose({ name: "settle", by } as Command), {
-    code: "store-unavailable",
-    retry: "later",
-  });
+  for (const name of ["settle", "accept-job", "adjust", "pay-out-cash", "take-back"])
+    await assert.rejects(
+      propose({ name, by } as Command),
+      { code: "store-unavailable", retry: "later" },
+      name,
+    );
   assert.deepEqual(await propose({ name: "add-join-token", by, hash: "x" }), {
     outcome: { refused: "upgrade-under-way" },
     revision: 7,

@@ -1,7 +1,7 @@
 // Tests the money and terms of budgets: allocations, refills, limits, warnings, removal, and who may do what.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { actorOfKey } from "#domain/access/api-key.ts";
+import { actorOfKey } from "#domain/access/actor.ts";
 import { dateAt } from "#domain/calendar.ts";
 import type { CommandId, UserId } from "#domain/ids.ts";
 import type { Refill } from "#domain/limits/budget.ts";

@@ -7,7 +7,7 @@ import { verifyLedger } from "#books/ledger-verification.ts";
 import { sumUserUsage } from "#books/queries.ts";
 import { sumTakings } from "#books/reports/period-totals.ts";
 import { computeReport } from "#books/reports/report-queries.ts";
-import { actorOfKey } from "#domain/access/api-key.ts";
+import { actorOfKey } from "#domain/access/actor.ts";
 import {
   copyReservationId,
   type JobId,
