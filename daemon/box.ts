@@ -194,7 +194,6 @@ async function startOnce(
       before,
     );
     if (box !== "raised") {
-      if (restored.is === "proving") await completeRestore(options.data);
       log.info("ready", box.ready);
       return box;
     }
@@ -281,7 +280,10 @@ async function build(
     // The engine opens before the state's settings are read, so it lacks one that changed while the box was off.
     if (engine.clustered && config.cluster.waitSeconds !== waitSeconds) next.acts.restart();
     startSecretWithdrawal(core);
-    if (restored.is === "proving") await recordRestore(accounting, restored.asked, log);
+    if (restored.is === "proving") {
+      await recordRestore(accounting, restored.asked, log);
+      await completeRestore(data);
+    }
   }
   return {
     failed: raising ? Promise.race([failed, raising.failed]) : failed,

@@ -17,7 +17,10 @@ import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { tokenHash } from "#runtime/crypto/secrets.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import { type Command, isIdempotent, type Outcome } from "#state/commands.ts";
+import { type Command, isIdempotent, type Outcome, runsOnOlderData } from "#state/commands.ts";
+import { isOlderData } from "#state/feature-levels.ts";
+import { keys } from "#state/storage/keys.ts";
+import { createRecordReader } from "#state/storage/records.ts";
 import type { Stamp } from "#state/storage/transaction-view.ts";
 import type { DecisionParts, Propose } from "./engine.ts";
 
@@ -60,6 +63,9 @@ export function startCommandRouting(
       pause: () => clock.sleep(electionRetryMs * patience),
     });
     decideLocally = async (forwarded) => {
+      // The sender may be a box that still serves people. It would take a refusal as final, instead of journaling.
+      if (isOlderData(createRecordReader(replica).get(keys.meta)) && !runsOnOlderData(forwarded.command.name))
+        throw new StoreUnavailable("the data of an older version is not raised yet");
       if (!knowsPast()) throw new StoreUnavailable("the books of this box are not complete yet");
       return deciding.decided(forwarded);
     };

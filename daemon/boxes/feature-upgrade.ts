@@ -57,7 +57,11 @@ export async function raiseFeatureLevel({
   log,
 }: Pick<UpgradeParts, "box" | "accounting" | "log">): Promise<void> {
   const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
-  const firstBox = members.toSorted((a, b) => (a.joinedAt ?? 0) - (b.joinedAt ?? 0))[0]?.id ?? box;
+  const replaced = members.find(({ id }) => id === box)?.replaces;
+  // A box that has restored another's backup goes on with the UUIDs of that one.
+  const restored = members.find(({ id, awaited }) => awaited && id === replaced);
+  const firstBox =
+    (restored ?? members.toSorted((a, b) => (a.joinedAt ?? 0) - (b.joinedAt ?? 0))[0])?.id ?? box;
   const raised = await accounting.execute({ name: "raise-level", firstBox, by: { kind: "box", name: box } });
   if (!isRefusal(raised)) log.info("the feature level is raised", raised);
 }

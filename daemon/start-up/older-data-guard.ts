@@ -2,17 +2,19 @@
 import type { Propose } from "#boxes/engine.ts";
 import { refuse } from "#domain/refusal.ts";
 import { Fault } from "#runtime/faults.ts";
-import { offlineRuleOf, runsOnOlderData } from "#state/commands.ts";
+import { movesMoney, offlineRuleOf, runsOnOlderData } from "#state/commands.ts";
 
 /**
- * What even a cut-off box carries out, such as the charge of a finished print, fails instead of being refused.
- * Its sender would take a refusal as final, and tries again after a fault.
+ * `propose` must bypass the journal, which may be halted and cannot be resumed yet. What may have happened already,
+ * such as a print or a coin, fails instead of being refused: its sender would take a refusal as final, and tries
+ * again after a fault.
  */
 export const guardOlderData =
   (propose: Propose, revision: () => number): Propose =>
   async (command, sessionToken) => {
-    if (runsOnOlderData(command.name)) return propose(command, sessionToken);
-    if (offlineRuleOf(command.name).startsWith("journal"))
+    const { name } = command;
+    if (runsOnOlderData(name)) return propose(command, sessionToken);
+    if (movesMoney(name) || offlineRuleOf(name).startsWith("journal"))
       throw new Fault("store-unavailable", "the data of an older version is not raised yet", {
         retry: "later",
       });

@@ -93,7 +93,8 @@ export async function openCore(parts: CoreParts) {
   const execute: Accounting["execute"] = (command) => accounting.execute(command);
   const sharedSettings = await openSharedSettings({ ...parts, isDataOlder, engine, box, secrets, execute });
   const { currency } = config;
-  assertSameCurrency(meta(), currency, money.moved());
+  // Older data may hold the currency among its shared settings, which are not in force yet.
+  if (!isDataOlder) assertSameCurrency(meta(), currency, money.moved());
   // No command is decided before the other boxes could contradict this one's clock.
   await engine.clustered?.neighbours.asked;
   const otherClocks = followOtherClocks(engine, clock);
@@ -257,14 +258,15 @@ async function openAccounting(
   const today = (): number => todayOf(parts);
   const access = await openEngineAccess({ ...parts, engine, propose, decide, today });
   const { store } = engine;
-  const guarded = guardMoney(access, parts.isDamaged);
   const accounting: BoxAccounting = new BoxAccounting({
     box,
     replica: access.replica,
     booked: engine.replica,
     now: clock.now,
     today,
-    propose: parts.isDataOlder ? guardOlderData(guarded, () => engine.replica.revision) : guarded,
+    propose: parts.isDataOlder
+      ? guardOlderData(propose, () => engine.replica.revision)
+      : guardMoney(access, parts.isDamaged),
     decide: (command, read, token) =>
       decide(command, read, { at: clock.now(), order: 0, box, ...(token && { session: tokenHash(token) }) }),
     isBoxSilent: (other) => engine.clustered?.neighbours.of(other)?.silent === true,

@@ -31,6 +31,7 @@ interface MaintenanceParts extends Pick<StartupCore, "clock" | "log" | "shutdown
   /** Ledger replication. Absent if the box is not in a cluster. */
   readonly together?: ClusterBooks;
   /** Says whether the clock is good enough to tell how old a record is. */
+  readonly isDataOlder: boolean;
   readonly isClockRight: () => boolean;
 }
 
@@ -80,7 +81,8 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
   void verify.runNow(); // in the background, since it takes a second per 100,000 rows
   shutdown.add("verification", () => verify.stop());
   // Records are deleted because the ledger has them.
-  const trimIfSound = async (): Promise<void> => (verifier.isDamaged ? undefined : trim(parts));
+  const trimIfSound = async (): Promise<void> =>
+    verifier.isDamaged || parts.isDataOlder ? undefined : trim(parts);
   const trimming = runEvery(trimEveryMs, "trim the store", trimIfSound, { clock, log });
   shutdown.add("trimming", () => trimming.stop());
   return { keeper, verifier };
