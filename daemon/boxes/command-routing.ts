@@ -62,9 +62,10 @@ export function startCommandRouting(
       stamp: (order) => ({ at: now(), order }),
       pause: () => clock.sleep(electionRetryMs * patience),
     });
+    const records = createRecordReader(replica);
     decideLocally = async (forwarded) => {
       // The sender may be a box that still serves people. It would take a refusal as final, instead of journaling.
-      if (isOlderData(createRecordReader(replica).get(keys.meta)) && !runsOnOlderData(forwarded.command.name))
+      if (isOlderData(records.get(keys.meta)) && !runsOnOlderData(forwarded.command.name))
         throw new StoreUnavailable("the data of an older version is not raised yet");
       if (!knowsPast()) throw new StoreUnavailable("the books of this box are not complete yet");
       return deciding.decided(forwarded);
