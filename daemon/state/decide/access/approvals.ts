@@ -1,5 +1,5 @@
 // Decides two-person approvals: an action above a limit waits for an administrator other than the requester.
-import { type Actor, isUser } from "#domain/access/actor.ts";
+import type { Actor } from "#domain/access/actor.ts";
 import {
   type ApprovalRule,
   approvalTimeoutMs,
@@ -11,7 +11,8 @@ import {
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
-import { isActiveAdministrator } from "#domain/people/user.ts";
+import { hadLogin, listLoginSpans } from "#domain/people/login-spans.ts";
+import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { findActingUser, listPeopleBehind } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -102,11 +103,24 @@ function judgeAct(command: Command<"judge-act">, view: View): LargeAct | Refusal
  */
 function checkSecondAdministrator(act: LargeAct, approver: Actor, view: View): Refusal | undefined {
   const judge = findActingUser(view, approver);
-  if (isUser(requesterOf(act), judge) || !isActiveAdministrator(judge, view.at))
+  if (!judge || mayHaveAsked(act, judge) || !isActiveAdministrator(judge, view.at))
     return refuse("approval-own");
   const authors = act.authors ?? listPeopleBehind(view, requesterOf(act));
   const isRelated = listPeopleBehind(view, approver).some((person) => authors.includes(person));
   return isRelated ? refuse("approval-own", { name: act.by }) : undefined;
+}
+
+/** An act without authors has only a name. Up to version 0.5, `cli` could be the command line or a person's login. */
+function mayHaveAsked(act: LargeAct, user: User): boolean {
+  if (act.authors?.length) return user.id === requesterOf(act).user;
+  return (
+    user.login === act.by ||
+    hadLogin(
+      listLoginSpans(user, () => []),
+      act.by,
+      act.at,
+    )
+  );
 }
 
 function endAct({ act: id, box, failed }: Command<"end-act">, view: View): Done {

@@ -280,3 +280,21 @@ test("a site's administrator gives nobody the login of somebody from elsewhere a
   assert.equal(change(world, site, lea, { windowsNames: "SCHOOL\\amelie" }), "no right");
   assert.equal(change(world, site, lea, { windowsNames: "SCHOOL\\tom" }), "done");
 });
+
+test("a request stored under a program's name is not approved by who has or had that login, but by others", () => {
+  const world = createSchool();
+  const [namesake, other] = ["cli", "mia"].map((login) =>
+    addPerson(world, login, { roles: ["administrator"] }),
+  ) as [UserId, UserId];
+  world.now += 1_000;
+  const act = { id: "a", kind: "credit", box, people: 1 } as const;
+  assert.deepEqual(world.must({ name: "ask-approval", by: named("cli"), act }).authors, []);
+  const approve = (name: string, user: UserId): string =>
+    resultOf(world, { name: "judge-act", by: { ...named(name), user }, act: "a", approved: true });
+  assert.equal(approve("cli", namesake), "approval-own");
+  world.now += 1_000;
+  for (const fields of [{ login: "clio" }, { logins: [] }])
+    assert.equal(change(world, operator, namesake, fields), "done");
+  assert.equal(approve("clio", namesake), "approval-own");
+  assert.equal(approve("mia", other), "done");
+});
