@@ -18,7 +18,7 @@ import { isValidPresenceCode } from "#features/terminals/index.ts";
 import type { Call } from "#http/handler.ts";
 import { isOnSite } from "#http/on-site.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
-import { findLiveJob, type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";
+import { type JobRef, resolveJobToRelease, unknownJob } from "./job-refs.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -105,10 +105,11 @@ export const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean
  * Finds a job that the user owns, or is allowed to release on its owner's behalf. Ended jobs are found too,
  * because the request could be a retry of a release that already succeeded.
  */
-function findReleasableJob(core: Core, me: User, ref: JobRef): Job | undefined {
-  const live = findLiveJob(core, ref);
-  const endedId = live ? undefined : resolveJobId(core, ref);
-  const job = live ?? (endedId && core.accounting.query({ name: "ended-job", id: endedId })?.job);
+function findReleasableJob(core: Core, me: User, ref: JobRef, command: CommandId): Job | undefined {
+  const { accounting } = core;
+  const id = resolveJobToRelease(core, ref, command);
+  const job =
+    id && (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
   return job && (job.sender.user === me.id || isDelegatedTo(core, me, job)) ? job : undefined;
 }
 
@@ -130,7 +131,7 @@ export async function releaseOwnJob(
 ): Promise<ReservationAnswer | Refusal> {
   if (!mayReleaseFrom(context, address, request))
     return refuse("not-at-printer", { name: printerDisplayName(context, request.printer) });
-  const job = findReleasableJob(context, me, ref);
+  const job = findReleasableJob(context, me, ref, id);
   if (!job) return unknownJob(ref);
   const { printer, instead, effect, purse } = request;
   const refused = await chooseJobPurse(context, job.id, purse, by);

@@ -29,10 +29,10 @@ import { describeJob } from "./job-details.ts";
 import { listJobs } from "./job-list.ts";
 import { quoteJobs } from "./job-quotes.ts";
 import {
-  findLiveJob,
   refuseJobRef,
   resolveEndedJobId,
   resolveJobId,
+  resolveJobToRelease,
   unknownJob,
   withJob,
   withOwnJob,
@@ -171,7 +171,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   },
 
   "POST /api/v1/jobs/{job}/release": async (context, { params, body, by, id }) => {
-    const job = findLiveJob(context, params.job)?.id ?? resolveJobId(context, params.job);
+    const job = resolveJobToRelease(context, params.job, id);
     if (job === undefined) return refuseJobRef(context, params.job);
     const shownPrice = body.shown === undefined ? {} : { shown: money(body.shown) };
     const refusal =

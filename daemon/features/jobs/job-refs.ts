@@ -5,7 +5,7 @@
 import type { Core } from "#core.ts";
 import { type BoxRecord, shortenBoxId } from "#domain/boxes/box.ts";
 import { findNamedBox, markBoxName } from "#domain/boxes/box-names.ts";
-import type { BoxId, JobId } from "#domain/ids.ts";
+import type { BoxId, CommandId, JobId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { firstPartOf, latePagesIdOf, sentPartOf } from "#domain/jobs/job-parts.ts";
 import { jobIdPrefixOf, watermarkNumberOf } from "#domain/jobs/watermark.ts";
@@ -110,6 +110,14 @@ export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
   }
   const id = resolveJobId(core, ref);
   return id && ("number" in ref ? findLivePart(accounting, id) : accounting.query({ name: "job", id }));
+}
+
+/** Finds the job that a release means. A retry means the part that it released, even if a rest waits by now. */
+export function resolveJobToRelease(core: Core, ref: JobRef, command: CommandId): JobId | undefined {
+  if ("id" in ref) return ref.id;
+  const id = findLiveJob(core, ref)?.id ?? resolveJobId(core, ref);
+  const released = core.accounting.query({ name: "released-job", command });
+  return id && released && firstPartOf(released) === firstPartOf(id) ? released : id;
 }
 
 /** Tells an operator why a reference gave no job: there is none, or there are several to choose from. */

@@ -1,7 +1,7 @@
 // Queries about jobs, their prices and their releases.
 
 import { hasPermission, isWithinReach, reachOf } from "#domain/access/role-permissions.ts";
-import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
+import type { CommandId, JobId, PrinterName, QueueName, ReservationId, UserId } from "#domain/ids.ts";
 import type { Overrun } from "#domain/jobs/charges/overrun.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
@@ -55,6 +55,8 @@ export interface JobQueries {
   reservations: { input: object; answer: readonly Reservation[] };
   /** How a reservation ended when nothing was printed; kept for as long as its job is live. */
   resolution: { input: { id: ReservationId }; answer: Resolution | undefined };
+  /** The job that the command with this id released, for as long as its answer is stored. */
+  "released-job": { input: { command: CommandId }; answer: JobId | undefined };
   /** Delegations in force that a user gave or received. */
   delegations: { input: { user: UserId }; answer: readonly Delegation[] };
   /** Custom job fields, in their configured order. */
@@ -113,6 +115,10 @@ export const jobQueries: QueryTable<JobQueries> = {
   },
   reservations: { answer: (state) => [...state.scan("/q/reservation/")], scope: emptyInScope },
   resolution: { answer: (state, query) => state.get(keys.resolve(query.id)), scope: "unscoped" },
+  "released-job": {
+    answer: findReleasedJob,
+    scope: { whole: "It tells the sender of a command which job they named in it." },
+  },
   delegations: { answer: (state, query) => listDelegations(state, query.user), scope: ifUserInScope([]) },
   "job-fields": { answer: (state) => state.get(keys.jobFields) ?? [], scope: "unscoped" },
   overruns: {
@@ -126,6 +132,13 @@ export const jobQueries: QueryTable<JobQueries> = {
 };
 
 type Query<N extends keyof JobQueries> = QueryOf<JobQueries, N>;
+
+function findReleasedJob(state: StateReader, { command }: Query<"released-job">): JobId | undefined {
+  const asked: { name?: string; job?: JobId } = JSON.parse(
+    state.get(keys.receipt(command))?.fingerprint ?? "{}",
+  );
+  return asked.name === "reserve" ? asked.job : undefined;
+}
 
 function jobsInScope(jobs: readonly Job[], scope: OperatorScope): readonly Job[] {
   return jobs.filter((job) => scope.includesUser(job.sender.user));
