@@ -63,7 +63,7 @@ export const handlers: Handlers<typeof routes, DiagnosisContext> = {
   }),
 
   "POST /api/v1/services/{name}/test": (context, { params, body, by, language }) =>
-    testService(context, params.name, by.name, language, body.card),
+    testService(context, params.name, by, language, body.card),
 
   // The box's outgoing connections.
 

@@ -96,8 +96,8 @@ export const scans: ServiceEntry<DiagnosisContext> = {
     if (!folder) return undefined;
     return {
       setup: folder,
-      async run(login) {
-        const user = accounting.query({ name: "user-by-name", typed: login });
+      async run(by) {
+        const user = by.user && accounting.query({ name: "user", id: by.user });
         if (!user) return fail((language) => say(language, "service.test.scans.nobody"));
         const outcome = await scanning.trial(user, folder);
         if ("name" in outcome) return pass((language) => say(language, "service.test.scans"));

@@ -1,5 +1,6 @@
 // Defines the interface that each service implements, so that the console can show it as a card.
 
+import type { Actor } from "#domain/access/actor.ts";
 import type { Key } from "#words/en.ts";
 import type { Language } from "#words/say.ts";
 import type { FindingFacts } from "../findings/finding.ts";
@@ -39,8 +40,8 @@ interface TestPlan {
   readonly setup: unknown;
   /** The test needs a secret that this box is not given. */
   readonly needsVoter?: boolean;
-  /** `login` names the operator who asked for the test. */
-  readonly run: (login: string, card?: TrialCard) => Promise<TestOutcome>;
+  /** `by` is whoever asked for the test. */
+  readonly run: (by: Actor, card?: TrialCard) => Promise<TestOutcome>;
 }
 
 export const pass = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: true, describe });

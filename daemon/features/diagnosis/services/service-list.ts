@@ -1,5 +1,6 @@
 // Lists the services with their state, and runs their tests.
 
+import type { Actor } from "#domain/access/actor.ts";
 import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
@@ -31,7 +32,7 @@ export async function listServices(context: DiagnosisContext, language: Language
 export async function testService(
   context: DiagnosisContext,
   name: ServiceName,
-  login: string,
+  by: Actor,
   language: Language,
   card?: TrialCard,
 ): Promise<ServiceView | Refusal> {
@@ -44,7 +45,7 @@ export async function testService(
   await context.testResults.record(
     name,
     async () => {
-      const { passed, describe, listRead } = await plan.run(login, card).catch((error: unknown) => {
+      const { passed, describe, listRead } = await plan.run(by, card).catch((error: unknown) => {
         const failure = classifyConnectionError(error);
         if (failure) return fail((each) => describeConnectionFailure(each, failure));
         context.log.warn("the test of a service broke off", { service: name, error: errorMessage(error) });

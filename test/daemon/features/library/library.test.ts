@@ -118,7 +118,7 @@ test("the service's card and its test say what holds when the number alone is ac
   assert.match(String(await libraryService.listFacts(context, "en")), /number may be enough/);
   server.rewrite = (answer) => answer.replace(/CQ.\|/, "");
   zoe.flags = "    Y";
-  const outcome = await libraryService.planTest(context)?.run("admin", { barcode, pin: "0000" });
+  const outcome = await libraryService.planTest(context)?.run(operator, { barcode, pin: "0000" });
   assert.equal(outcome?.describe("en"), "A block stops the test card from printing.");
 });
 
