@@ -165,3 +165,13 @@ test("a member whom an older box listed joins the activity, and the same purses 
     assert.deepEqual(tryBoth(), listed);
   }
 });
+
+test("a budget's activity becomes a member's usual one only if they are removed before it is given", () => {
+  const world = createSchoolWithGrant();
+  setMember(world, true);
+  changeAmelie(world, { activities: ["theatre"] });
+  assert.deepEqual(answer(world), ["department:Lettres", undefined]);
+  setMember(world, false);
+  changeAmelie(world, { activities: ["theatre"] });
+  assert.deepEqual(answer(world), ["activity:theatre", "theatre"]);
+});
