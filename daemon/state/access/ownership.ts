@@ -19,6 +19,7 @@ import type {
   TillName,
 } from "#domain/ids.ts";
 import type { PriceProfile } from "#domain/jobs/charges/price.ts";
+import { approverOf, listConditionPeople, type NamedPerson } from "#domain/limits/people-in-rules.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import type { Till } from "#domain/money/till.ts";
@@ -74,24 +75,22 @@ export class Ownership implements OwnedThings {
    * A rule must be confined to their printers or to their people. One that tells of a document, or chooses its
    * account, must be confined to their people, because visitors also use their printers.
    */
-  hasRule({ when, action }: Rule): boolean {
+  hasRule(rule: Rule): boolean {
+    const { when, action } = rule;
     const isAll = (names: readonly string[] | undefined, isOwn: (name: string) => boolean): boolean =>
       names?.every(isOwn) ?? false;
     const hasGroup = (name: string): boolean => this.has({ kind: "group", name });
-    const hasLogin = (login: string): boolean =>
-      isWithinReach(this.#reach, userOfLogin(this.#state, login) ?? {}) &&
-      !this.#units.isLikeLoginOutside(login);
+    const namesOnlyOwn = listConditionPeople(rule).every((person) => this.#hasPerson(person));
     const isAtOwnPrinters =
       isAll(when.printers, (name) => this.hasPrinterName(name)) ||
       isAll(when.queues, (name) => this.has({ kind: "queue", name }));
     const isForOwnPeople =
-      isAll(when.logins, hasLogin) ||
+      (when.logins !== undefined && namesOnlyOwn) ||
       isAll(when.groups, hasGroup) ||
       isAll(when.departments, (name) => this.#units.hasDepartment(name));
     // Whoever has a rule reads the names in it.
     const named = [...(when.printers ?? []), ...("printer" in action ? [action.printer] : [])];
-    if (when.logins?.every(hasLogin) === false || !named.every((name) => this.#seesPrinter(name)))
-      return false;
+    if (!namesOnlyOwn || !named.every((name) => this.#seesPrinter(name))) return false;
     switch (action.do) {
       case "price":
         return isAtOwnPrinters;
@@ -102,7 +101,8 @@ export class Ownership implements OwnedThings {
       case "approve": {
         const { approver } = action;
         if (!("name" in approver)) return isAtOwnPrinters || isForOwnPeople;
-        return isForOwnPeople && (approver.kind === "person" ? hasLogin : hasGroup)(approver.name);
+        const person = approverOf(rule);
+        return isForOwnPeople && (person ? this.#hasPerson(person) : hasGroup(approver.name));
       }
       default:
         return isAtOwnPrinters || isForOwnPeople;
@@ -141,6 +141,14 @@ export class Ownership implements OwnedThings {
   hasTill(till: Pick<Till, "box" | "within"> | undefined): boolean {
     if (!till) return false;
     return this.#hasBox(till.box) || (this.#mayUseBox(till.box) && isSubScope(till.within, this.#reach));
+  }
+
+  #hasPerson({ login, user }: NamedPerson): boolean {
+    const person = user ? this.#state.get(keys.user(user)) : userOfLogin(this.#state, login);
+    return (
+      isWithinReach(this.#reach, person ?? {}) &&
+      (user !== undefined || !this.#units.isLikeLoginOutside(login))
+    );
   }
 
   #listSitesOf(box: BoxId | undefined): readonly string[] {

@@ -46,7 +46,7 @@ export class UnitOwnership {
     return this.#hasMoneyOf(name, records) && (isAddedHere || !this.#findOutsiders().useEveryActivity);
   }
 
-  /** Rules ignore the accents of a login, so a rule for one person can also reach another. */
+  /** A rule without ids ignores the accents of a login, so it can also reach another person. */
   isLikeLoginOutside(login: string): boolean {
     return this.#findOutsiders().logins.has(foldForSearch(login));
   }

@@ -130,8 +130,8 @@ export function checkApproversExist(
 ): Refusal | undefined {
   for (const { action } of rules) {
     if (action.do !== "approve" || action.approver.kind !== "person") continue;
-    const { name } = action.approver;
-    if (!findAsked(earlier, action.approver) && !view.get(keys.login("local", name)))
+    const { name, user } = action.approver;
+    if (!user && !findAsked(earlier, action.approver) && !view.get(keys.login("local", name)))
       return notFound("user", name);
   }
   return undefined;

@@ -38,6 +38,11 @@ export function readRuleBook(view: KeyReader): RuleBook | undefined {
   return stored && joinRuleParts(view, stored);
 }
 
+export function readFormerRuleBook(view: KeyReader, version: number): RuleBook | undefined {
+  const stored = view.get(keys.formerRules(version));
+  return stored && joinRuleParts(view, stored);
+}
+
 function cutIntoParts(rules: readonly Rule[]): Rule[][] {
   const parts: Rule[][] = [];
   let length = Number.POSITIVE_INFINITY;
@@ -86,7 +91,7 @@ function putParts(view: View, book: RuleBook): void {
  * Leaves out the ids that a box of the previous release would not maintain. A condition also goes by logins alone
  * if its ids would not fit into the store, so that they never cause a refusal.
  */
-function withStorableIds(view: View, rules: readonly Rule[]): Rule[] {
+export function withStorableIds(view: View, rules: readonly Rule[]): Rule[] {
   if (!isEveryBoxUpdated(view)) return rules.map((rule) => mapPeople(rule, withoutId));
   const hasRoom = JSON.stringify(rules).length <= maxLengthWithIds.book;
   return rules.map((rule) =>

@@ -37,6 +37,9 @@ export function RulesPage() {
   const saveRules = useApiAction("PUT /api/v1/rules", (rules: readonly Rule[]) => ({
     body: { rules: [...rules], version: data?.now.version ?? 0 },
   }));
+  const restore = useApiAction("PUT /api/v1/rules", ({ rules, version }: RulesView) => ({
+    body: { rules, version: data?.now.version ?? 0, restores: version },
+  }));
   if (error && !data) return <LoadError error={error} />;
   const rules = data?.now.rules ?? [];
   const wanted = foldForSearch(filter).split(" ");
@@ -89,11 +92,11 @@ export function RulesPage() {
           </li>
         ))}
       </Stack>
-      <ProblemNotice error={saveRules.error} />
+      <ProblemNotice error={saveRules.error ?? restore.error} />
       <Allowed to="settings.change">
         <JobFieldsSection />
       </Allowed>
-      {data && <RuleHistory versions={data.before} restore={(version) => saveRules.mutate(version.rules)} />}
+      {data && <RuleHistory versions={data.before} restore={(version) => restore.mutate(version)} />}
       <RuleDrawer
         open={aside.adding ? { model } : aside.open ? { id: aside.open } : undefined}
         close={aside.close}

@@ -194,7 +194,15 @@ export const ruleRoutes = defineRoutes("prices", {
     permission: "local.change",
     ...usualSafeguards,
     maxBodyBytes: maxSettingsBodyBytes,
-    body: z.strictObject({ rules: z.array(rule).max(maxRules), version: version.exactOptional() }),
+    body: z.strictObject({
+      rules: z.array(rule).max(maxRules),
+      version: version.exactOptional(),
+      restores: version
+        .exactOptional()
+        .describe(
+          "The earlier version that these rules are taken from. Their logins mean whom they meant there.",
+        ),
+    }),
     answer: rulesView,
   },
 });

@@ -1,21 +1,23 @@
 // Checks the settings that would reach beyond a site or department, although the thing that has them is its own.
+
 import { mayChangePrinter, maySeePrinter } from "#domain/access/role-permissions.ts";
 import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { defaultRightsGroup, hasTick, listTicks, saysOnlyNever } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf, type PayerSetting } from "#domain/limits/purse.ts";
 import type { Queue } from "#domain/printers/printing.ts";
-import { notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import type { OwnedThings } from "#state/access/owned-things.ts";
 import type { Command } from "#state/commands.ts";
 import { readRightsOf, readRightsRow } from "#state/limits/rights.ts";
-import { readRuleBook } from "#state/limits/rule-books.ts";
+import { readRuleBook, withStorableIds } from "#state/limits/rule-books.ts";
 import { isBudgetWithin } from "#state/money/budgets.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import { keys } from "#state/storage/keys.ts";
 import { readTable } from "#state/storage/tables.ts";
 import type { KeyReader, View } from "#state/storage/transaction-view.ts";
+import { identifyPeople } from "../limits/people-in-rules.ts";
 import type { LimitedReach } from "./limited-reach.ts";
 
 /** What the checks of one command of a site's or a department's administrator go by. */
@@ -82,18 +84,23 @@ export function mergeRules(
   command: Command<"set-rules">,
   { view, own }: LocalContext,
 ): Command<"set-rules"> | Refusal {
+  const sent = identifyPeople(view, command);
+  if (isRefusal(sent)) return sent;
   const before = readRuleBook(view)?.rules ?? [];
   const others = new Set(before.filter((rule) => !own.hasRule(rule)));
-  const takenIds = new Set([...others].map(({ id }) => id));
-  if (command.rules.some((rule) => takenIds.has(rule.id) || !own.hasRule(rule)))
-    return refuseAsShared("wideRule");
-  const sentIds = new Set(command.rules.map(({ id }) => id));
-  const unplaced = [...command.rules];
+  const sentIds = new Set(sent.map(({ id }) => id));
+  if ([...others].some(({ id }) => sentIds.has(id))) return refuseAsShared("wideRule");
+  const unplaced = [...sent];
   const placed = before.flatMap((rule) => {
     if (others.has(rule)) return [rule];
     return sentIds.has(rule.id) ? unplaced.splice(0, 1) : [];
   });
-  return { ...command, rules: [...placed, ...unplaced] };
+  const rules = [...placed, ...unplaced];
+  if (withStorableIds(view, rules).some((rule) => sentIds.has(rule.id) && !own.hasRule(rule)))
+    return refuseAsShared("wideRule");
+  // The others' rules are not taken from the earlier version.
+  const { restores: _applied, ...asked } = command;
+  return { ...asked, rules };
 }
 
 /**

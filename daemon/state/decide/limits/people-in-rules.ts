@@ -7,12 +7,14 @@ import {
   mapPeople,
   type NamedPerson,
 } from "#domain/limits/people-in-rules.ts";
-import type { Rule } from "#domain/limits/print-rule.ts";
+import type { Rule, RuleBook } from "#domain/limits/print-rule.ts";
 import { normalizeLogin } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
+import { notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { findApprover, findNamingTime } from "#state/limits/print-approvers.ts";
-import { readRuleBook, rewriteRules } from "#state/limits/rule-books.ts";
+import { readFormerRuleBook, readRuleBook, rewriteRules } from "#state/limits/rule-books.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { listChanges } from "../changed-records.ts";
@@ -30,39 +32,64 @@ function nameHolder(view: View, login: string): NamedPerson {
   return holder ? nameUser(login, holder) : { login };
 }
 
-const toLookup = (people: readonly NamedPerson[]): ReadonlyMap<string, NamedPerson> =>
-  new Map(people.flatMap((person) => (person.user === undefined ? [] : [[person.login, person]])));
+export interface SentRules {
+  readonly rules: readonly Rule[];
+  /** The earlier version that these rules are taken from. Their logins mean whom they meant there. */
+  readonly restores?: number;
+}
 
 /**
  * Gives the logins of rules that are being saved their ids. A login goes on meaning the same person in the rule
- * that had it, and an approver's in all rules, so saving names no newcomer in a leaver's place.
+ * that had it, so saving names no newcomer in a leaver's place. Anywhere else it means its present holder.
  */
-export function identifyPeople(view: View, rules: readonly Rule[], earlier: readonly Rule[]): Rule[] {
-  const approvers = toLookup(earlier.flatMap((rule) => approverOf(rule) ?? []));
-  const named = new Map(earlier.map((rule) => [rule.id, toLookup(listConditionPeople(rule))]));
-  return rules.map((rule) =>
-    mapPeople(
-      rule,
-      ({ login }) => named.get(rule.id)?.get(login) ?? nameHolder(view, login),
-      ({ login }) => approvers.get(login) ?? nameHolder(view, login),
-    ),
-  );
+export function identifyPeople(view: View, { rules, restores }: SentRules): readonly Rule[] | Refusal {
+  if (!isEveryBoxUpdated(view)) return rules;
+  const book = restores === undefined ? readRuleBook(view) : readFormerRuleBook(view, restores);
+  if (restores !== undefined && !book) return notFound("rule", String(restores));
+  const earlier = new Map(book?.rules.map((rule) => [rule.id, rule]));
+  const approvers = book?.rules.flatMap((rule) => approverOf(rule) ?? []) ?? [];
+  /** Each of the people who were named in this place is taken once, so a repeated login keeps its order. */
+  const identifyAmong = (named: readonly NamedPerson[]) => {
+    const byLogin = Map.groupBy(named, ({ login }) => login);
+    return (sent: NamedPerson): NamedPerson => {
+      const kept = byLogin.get(sent.login)?.shift();
+      const meant = kept && restores !== undefined ? nameAsToday(view, kept, book) : kept;
+      return [sent, meant].find((person) => person?.user) ?? nameHolder(view, sent.login);
+    };
+  };
+  // An approver whose login nobody has is a leaver whom another rule names, and must not pass to a newcomer.
+  const orLeaver = (person: NamedPerson): NamedPerson =>
+    person.user ? person : (approvers.find(({ login }) => login === person.login) ?? person);
+  return rules.map((rule) => {
+    const before = earlier.get(rule.id);
+    const approver = before && approverOf(before);
+    return mapPeople(rule, identifyAmong(before ? listConditionPeople(before) : []), (sent) =>
+      orLeaver(identifyAmong(approver ? [approver] : [])(sent)),
+    );
+  });
 }
+
+/** Earlier versions follow no rename, and those of an earlier release have no ids. */
+function nameAsToday(view: View, person: NamedPerson, book: RuleBook | undefined): NamedPerson {
+  const user = person.user ? view.peek(keys.user(person.user)) : findFormerHolder(view, book, person.login);
+  return user?.login ? nameUser(person.login, user) : person;
+}
+
+const findFormerHolder = (view: View, book: RuleBook | undefined, login: string): User | undefined =>
+  view.stamp.loginHolder?.(normalizeLogin(login), findNamingTime(book, login));
 
 /** Gives the rules of an earlier release the ids of those who had their logins when they were saved. */
 export function raiseRulesToIds(view: View): void {
   const book = readRuleBook(view);
-  const findFormer = (login: string): User | undefined =>
-    view.stamp.loginHolder?.(normalizeLogin(login), findNamingTime(book, login));
   changeRules(view, (rule) =>
     mapPeople(
       rule,
       ({ login }) => {
-        const former = findFormer(login);
+        const former = findFormerHolder(view, book, login);
         return former ? nameUser(login, former) : nameHolder(view, login);
       },
       ({ login }) => {
-        const meant = findApprover(view, { login }) ?? findFormer(login);
+        const meant = findApprover(view, { login }) ?? findFormerHolder(view, book, login);
         return meant ? nameUser(login, meant) : { login, user: nobody };
       },
     ),

@@ -20,7 +20,7 @@ import {
 import type { User } from "#domain/people/user.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { checkApproversExist, keepNamingTimes } from "#state/limits/print-approvers.ts";
 import { createQuotaLeftReader } from "#state/limits/remaining-quota.ts";
@@ -36,11 +36,11 @@ import type { KeyReader, TimedReader, View } from "#state/storage/transaction-vi
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
-import { identifyPeople } from "./people-in-rules.ts";
+import { identifyPeople, type SentRules } from "./people-in-rules.ts";
 
 export interface RuleCommands {
   /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
-  "set-rules": { input: { rules: readonly Rule[]; zone: string } & SeenVersion; answer: RuleBook };
+  "set-rules": { input: SentRules & { zone: string } & SeenVersion; answer: RuleBook };
 }
 
 export const ruleCommands: CommandTable<RuleCommands> = {
@@ -51,18 +51,16 @@ function setRules(command: CommandOf<RuleCommands, "set-rules">, view: View): Ru
   const before = readRuleBook(view);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
   if (command.rules.length > maxRules) return badInput("rules", "too-many", { n: maxRules });
-  const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
+  const rules = identifyPeople(view, command);
+  if (isRefusal(rules)) return rules;
+  const unknown = checkApproversExist(view, rules, before?.rules ?? []);
   if (unknown) return unknown;
   const version = nextVersion(before);
   const { namedAt: _earlier, byUser: _author, ...kept }: Partial<RuleBook> = before ?? {};
-  const people = isEveryBoxUpdated(view)
-    ? { rules: identifyPeople(view, command.rules, before?.rules ?? []), ...signatureOf(command.by) }
-    : {
-        rules: command.rules,
-        by: command.by.name,
-        ...defined({ namedAt: before && keepNamingTimes(command.rules, before) }),
-      };
-  const book = { ...kept, ...people, zone: command.zone, version, at: view.at };
+  const signed = isEveryBoxUpdated(view)
+    ? signatureOf(command.by)
+    : { by: command.by.name, ...defined({ namedAt: before && keepNamingTimes(rules, before) }) };
+  const book = { ...kept, rules, ...signed, zone: command.zone, version, at: view.at };
   putRuleBook(view, book);
   appendAuditRow(
     view,

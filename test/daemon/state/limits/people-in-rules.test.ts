@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "#domain/ids.ts";
+import { approverOf, listConditionPeople, mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { raiseRulesToIds } from "#state/decide/limits/people-in-rules.ts";
@@ -36,6 +37,12 @@ const save = (world: World, ...rules: Rule[]) => world.must({ name: "set-rules",
 const closePaul = (world: World) =>
   world.must({ name: "close-user", by, user: paul, jobs: [], reason: "left" });
 const listRules = (world: World) => readRuleBook(world.reader)?.rules ?? [];
+const listNamed = (world: World) =>
+  listRules(world).map((rule) =>
+    listConditionPeople(rule)
+      .concat(approverOf(rule) ?? [])
+      .map(({ user }) => user),
+  );
 
 function renamePaul(world: World): void {
   for (const change of [{ login: "pierre" }, { logins: [] }])
@@ -79,6 +86,78 @@ test("saving the rules again names no newcomer in a leaver's place, but a new co
   assert.deepEqual([isRefusedByRule(world, heir), listApproving(world)], [false, []]);
   save(world, refusing, { ...refusing, id: "new" });
   assert.equal(isRefusedByRule(world, heir), true);
+});
+
+test("two people who have had one login each keep their own rule, and their place in a condition", () => {
+  const world = addPaul(createSchool(), paul);
+  const hers: Rule = {
+    ...asking,
+    id: "hers",
+    action: { do: "approve", approver: { kind: "person", name: "amelie" } },
+  };
+  save(world, asking, hers, { ...refusing, when: { logins: ["paul", "amelie"] } });
+  closePaul(world);
+  world.must({ name: "change-user", by, user: amelie, change: { login: "paul" } });
+  save(world, ...listRules(world).map((rule) => mapPeople(rule, withoutId)), { ...asking, id: "new" });
+  assert.deepEqual(listNamed(world), [[paul], [amelie], [paul, amelie], [amelie]]);
+});
+
+test("a leaver who is put into a further rule as its approver is not replaced there by a newcomer", () => {
+  const world = addPaul(createSchool(), paul);
+  save(world, asking);
+  closePaul(world);
+  save(world, asking, { ...asking, id: "new" });
+  save(addPaul(world, heir), asking, { ...asking, id: "new" });
+  assert.deepEqual(listNamed(world), [[paul], [paul]]);
+});
+
+test("a restored version names whom it named then, while the same rules typed again name the newcomer", () => {
+  const world = addPaul(createSchool(), paul);
+  const rules = [refusing, asking];
+  save(world, ...rules);
+  save(world);
+  renamePaul(world);
+  save(addPaul(world, heir), ...rules);
+  assert.deepEqual(listNamed(world), [[heir], [heir]]);
+  world.must({ name: "set-rules", by, zone: "UTC", rules, restores: 1 });
+  assert.deepEqual(listNamed(world), [[paul], [paul]]);
+  assert.deepEqual(listRules(world)[0]?.when.logins, ["pierre"]);
+  assert.ok(isRefusal(world.execute({ name: "set-rules", by, zone: "UTC", rules, restores: 9 })));
+});
+
+test("a rule belongs to the site of the person whom it names, not to that of the login's next holder", () => {
+  const world = addPaul(createSchool(), paul);
+  const addAdministrator = (site: string) => {
+    const user = `u-${site}` as UserId;
+    world.must({ name: "add-user", by, user, login: site, displayName: site, limited: false, site });
+    world.must({
+      name: "change-user",
+      by,
+      user,
+      change: { roles: ["administrator"], scope: { sites: [site] } },
+    });
+    return (...rules: Rule[]) =>
+      world.execute({ name: "set-rules", by: { kind: "operator", name: site, user }, zone: "UTC", rules });
+  };
+  const [saveAtLyon, saveAtNice] = [addAdministrator("lyon"), addAdministrator("nice")];
+  world.must({ name: "change-user", by, user: paul, change: { site: "lyon" } });
+  saveAtLyon(refusing);
+  closePaul(world);
+  addPaul(world, heir).must({ name: "change-user", by, user: heir, change: { site: "nice" } });
+  assert.ok(isRefusal(saveAtNice(refusing)));
+  assert.ok(isRefusal(saveAtLyon(refusing, { ...refusing, id: "new" })));
+  saveAtNice({ ...refusing, id: "new" });
+  saveAtLyon({ ...refusing, off: true });
+  assert.deepEqual([listNamed(world), listRules(world)[0]?.off], [[[paul], [heir]], true]);
+  saveAtLyon();
+  world.must({
+    name: "set-rules",
+    by: { kind: "operator", name: "lyon" },
+    zone: "UTC",
+    rules: [refusing],
+    restores: 1,
+  });
+  assert.deepEqual(listNamed(world), [[heir], [paul]]);
 });
 
 test("a login that nobody had when a rule named it means its first holder, and no later one", () => {
