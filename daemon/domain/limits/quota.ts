@@ -16,7 +16,6 @@ import type { AccountId, BoxId, UserId } from "../ids.ts";
 import type { Account } from "../money/account.ts";
 import { applyPermille, currencyUnit, type Money, money, zero } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
-import { defaultRightsGroup } from "./access-right.ts";
 
 export const quotaUnits = ["pages", "color", "amount"] as const;
 export type QuotaUnit = (typeof quotaUnits)[number];
