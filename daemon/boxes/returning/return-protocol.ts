@@ -25,9 +25,9 @@ export const peerAddress = z
   .regex(/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}:\d{1,5}$/)
   .refine((address) => portOf(address) > 0 && portOf(address) <= 65_535);
 
-/** Two boxes tell each other where they are, in request and answer. Earlier releases answer with no field. */
+/** Two boxes tell each other where they are, in request and answer. */
 export const greeting = z.object({
-  /** The sender's address, whatever its role. Earlier releases read it only from voters. */
+  /** The sender's address, whatever its role. */
   voterAt: peerAddress,
   /** The address of the sender's etcd, if that has moved. */
   movedEtcd: peerAddress.optional(),

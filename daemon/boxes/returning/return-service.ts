@@ -140,7 +140,7 @@ function findRefusal(facts: ReturnFacts): ShutOutReason | undefined {
   if (record?.removed) return "removed";
   if (!record || record.awaited || !isListed(record, caller)) return "unlisted";
   if (now >= caller.until) {
-    // Earlier releases do not mark the record of a dead box. They only raise its epoch.
+    // Earlier releases did not mark the record of a dead box. They only raised its epoch.
     if (record.declaredDead || (question.epoch ?? epoch) < epoch) return "dead";
     if (question.level < level) return "outdated";
   }

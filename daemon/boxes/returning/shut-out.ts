@@ -14,7 +14,7 @@ export function findOwnShutOut(clustered: ClusterAccess, now: number): ShutOutRe
   if (record.removed) return "removed";
   if (replica.state().linked) return undefined;
   if (now >= expiryOf(clustered.identity().certificate)) return "expired";
-  // Voters of earlier releases give no reason. They only answer that this box is no member.
+  // The health polls may tell sooner than the renewal route, which is asked less often.
   const answers = clustered.voters().flatMap((voter) => neighbours.of(voter) ?? []);
   return answers.length > 0 && answers.every(({ disowns }) => disowns) ? "unlisted" : undefined;
 }

@@ -11,7 +11,7 @@ export interface VoterLinks {
 
 export interface AnsweringVoter {
   readonly id: string;
-  /** Undefined at a voter that has just started, or runs an older version. */
+  /** Undefined at a voter that has just started. */
   readonly links: VoterLinks | undefined;
 }
 

@@ -68,9 +68,7 @@ export interface ClusterCommands {
       level?: number;
       /** True if the box was a member before, and still has its journal. */
       returns?: boolean;
-      /**
-       * The number of the last entry in the journal of a box that returns. Earlier releases do not send it.
-       */
+      /** The number of the last entry in the journal of a box that returns. */
       journalEnd?: number;
       /** The sites that have the box from an earlier join. It leaves them if it joins anew for another site. */
       sites?: readonly string[];
