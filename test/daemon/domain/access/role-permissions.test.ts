@@ -31,10 +31,11 @@ test("an API key has only the permissions of its scopes, and a reading key only 
   assert.equal(scopesGrantPermission(["read", "administrator"], "roles.give", false), true);
 });
 
-test("a limited administrator cannot change settings, and a cashier named like a program can do nothing", () => {
+test("a limited administrator cannot change settings, and a person named like a program has just their role", () => {
   assert.equal(hasPermission(buildUser({ roles: ["administrator"], scope }), "settings.change"), false);
   assert.equal(hasPermission(buildUser({ roles: ["administrator"], login: "cli" }), "settings.change"), true);
-  assert.deepEqual(permissionsOf(buildUser({ roles: ["cashier"], login: "kiosk" })), []);
+  const permissionsAs = (login: string) => permissionsOf(buildUser({ roles: ["cashier"], login }));
+  assert.deepEqual(permissionsAs("kiosk"), permissionsAs("ann"));
 });
 
 test("a permission holds within the role's scope, and for a head in the departments that they manage", () => {

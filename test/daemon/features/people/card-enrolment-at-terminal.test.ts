@@ -12,7 +12,7 @@ import { partial } from "#test/fakes/partial.ts";
 const [hall, attic] = ["hall", "attic"] as unknown as [TerminalName, TerminalName];
 const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];
 const annsAccount = { id: ann, login: "ann" };
-const by = { kind: "user", name: "ann" } as const;
+const by = { kind: "user", name: "ann", user: ann } as const;
 
 function setUp(outcome: object = { id: ann, cards: [] }) {
   const clock = new ManualClock();

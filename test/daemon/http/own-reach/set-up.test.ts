@@ -211,8 +211,11 @@ test("the overview counts only the printers that a site's administrator sees", a
 test("another spelling of a login or a group reaches nothing outside", async () => {
   await asNorth("POST users", { login: "sóuthern-sam", name: "Sam", site: "north" });
   const action = { do: "mail", to: "actor@school.example" };
-  const rules = [{ id: "twin", when: { logins: ["sóuthern-sam"] }, action }];
-  await assertRefused("PUT rules", { rules }, /This rule reaches/);
+  const naming = (login: string) => ({ rules: [{ id: "twin", when: { logins: [login] }, action }] });
+  // The first is tied to the id of their own Sam. Nobody has the second, which would be matched by its letters.
+  await asNorth("PUT rules", naming("sóuthern-sam"));
+  await assertRefused("PUT rules", naming("sôuthern-sam"), /This rule reaches/);
+  await asNorth("PUT rules", { rules: [] });
   await asNorth("PUT groups/aides", {});
   await asOwner("PUT groups/aides", { parents: ["wardens"] });
   await assertRefused("PUT groups/Aides", { department: "maths" }, /can't give/);
