@@ -134,16 +134,11 @@ for (const [day, outcome, code31, newSlips] of [
   [29, "keeps working", [undefined, true], 0],
   [30, "does not come back", ["sign-in-failed", false], 1],
 ] as const)
-  test(`the code of a slip that is ${day} days old at the upgrade to feature level 5 ${outcome}`, async () => {
+  test(`the code of a slip that is ${day} days old when older data is raised ${outcome}`, async () => {
     await using site = await startSchool();
     const { world } = site.it.box;
-    world.apply(
-      new Map<string, object>([
-        [keys.meta, { ...(world.get(keys.meta) as object), level: 4 }],
-        [keys.levels, { 5: 1 }],
-      ]),
-    );
     site.giveSlip();
+    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 4 }]]));
     site.skip(day * dayMs);
     world.must({ name: "raise-level", by: { kind: "operator", name: "cli" } });
     site.skip((31 - day) * dayMs);
