@@ -8,11 +8,11 @@ import type { BoxParts } from "./api-parts.ts";
 
 const emptyLog = { newestFirst: async function* () {}, oldest: async () => undefined };
 
-const settings = new BoxSettings(
-  { data: "nowhere", flags: {}, judge: () => [] },
-  loadLayers([]) as LayeredConfig,
-  {},
-);
+/** Returns the default settings. A change is saved in the folder `data`. */
+export const createDefaultSettings = (data: string): BoxSettings =>
+  new BoxSettings({ data, flags: {}, judge: () => [] }, loadLayers([]) as LayeredConfig, {});
+
+const settings = createDefaultSettings("nowhere");
 
 export const settingsWithoutFile: Pick<
   BoxParts,

@@ -40,6 +40,7 @@ import {
 import { buildDocumentFacts } from "#test/daemon/state/school.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
 import { noScans } from "#test/fakes/api/api-scans.ts";
+import { createDefaultSettings } from "#test/fakes/api/api-settings.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { createMachineTime } from "#test/fakes/machine-time.ts";
 import { partial } from "#test/fakes/partial.ts";
@@ -141,7 +142,10 @@ export class DayBox implements AsyncDisposable {
   }
 
   async start(people: readonly Person[], copiers: readonly Copier[], trustsServer: boolean): Promise<void> {
-    await this.#startScans();
+    const data = await mkdtemp(join(tmpdir(), "quoin-day-"));
+    this.#cleanup.defer(() => rm(data, { recursive: true, force: true }));
+    Object.assign(this.parts, { settings: createDefaultSettings(data) });
+    await this.#startScans(data);
     this.#served = this.#cleanup.use(await startTestApi(undefined, this.#fake));
     await this.#beginFirstRun();
     const trustedComputers = trustsServer ? [terminalServer.address] : [];
@@ -174,7 +178,7 @@ export class DayBox implements AsyncDisposable {
       { name: "Wi-Fi", ranges: [namedNat], allows: "print", shared: true },
     ];
     await this.operate("PUT", "establishment", { networks: { named, elsewhere: "console" } });
-    // The first run turns this on too, but a box in memory keeps no settings.
+    // The first run turns this on too, but the parts of a box in memory do not follow its settings.
     Object.assign(this.parts.config, { people: { ...this.parts.config.people, strictSenders: true } });
   }
 
@@ -325,9 +329,7 @@ export class DayBox implements AsyncDisposable {
     await this.operate("POST", `users/${login}/top-ups`, { amount: credit, reason: "cash" });
   }
 
-  async #startScans(): Promise<void> {
-    const data = await mkdtemp(join(tmpdir(), "quoin-day-"));
-    this.#cleanup.defer(() => rm(data, { recursive: true, force: true }));
+  async #startScans(data: string): Promise<void> {
     const limits = { documentBytes: 1e6, totalBytes: 1e8, keepFreeBytes: 0 };
     const store = await ScanStore.open({
       ...this.parts,
