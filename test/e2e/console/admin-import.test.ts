@@ -55,6 +55,23 @@ test("a pasted or dropped user list is previewed before import, and one click un
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
+test("the preview shows whose name a list changes, and the import applies it", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "mdupont", "--name", "Marie Dupont");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page.getByLabel("Ou collez une liste").fill("Identifiant;Nom\nmdupont;Marie Martin\n");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByText("Marie Dupont → Marie Martin (mdupont)").waitFor();
+  await picture("admin-import-renamed");
+  await accessible();
+  await page.getByRole("button", { name: "Importer 1 personne" }).click();
+  await page.getByRole("link", { name: "Marie Martin" }).waitFor();
+});
+
 test("if a new user's card number is taken, the form still adds the user, and saves card, code and credit once it is corrected", {
   skip,
   timeout,
