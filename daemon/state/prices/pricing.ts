@@ -2,7 +2,7 @@
 // nothing, so the price that is shown and the price that is charged both come from here.
 
 import { defined } from "#domain/defined.ts";
-import type { PriceName, QueueName } from "#domain/ids.ts";
+import { type PriceName, type QueueName, uuidTimeOf } from "#domain/ids.ts";
 import { noPrices, pricesFor, type Quote, type UserPrices } from "#domain/jobs/charges/price.ts";
 import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { SideSequence } from "#domain/limits/offered-pages.ts";
@@ -124,13 +124,17 @@ export function pricesAtMachine(
   const name = machine.price;
   const groups = groupsOf(view, payer);
   const profile = view.get(keys.price(name)) ?? noPrices(name);
-  const meta = payer?.visit !== undefined && view.get(keys.meta);
-  const prices = {
-    ...pricesFor(profile, view.at, groups),
-    ...(meta && { coin: smallestCoin(meta.currency) }),
-  };
+  const prices = { ...pricesFor(profile, view.at, groups), ...coinOfVisitor(view, payer) };
   const isFree = payer && judgeStoredRight(view, groups, "free", machine).allowed;
   return isFree ? { ...prices, group: { name: "free", permille: 0 } } : prices;
+}
+
+/** A visitor's prices are whole coins. A visit that began before older data was raised keeps those it was shown. */
+function coinOfVisitor(view: TimedReader, payer: User | undefined): Pick<UserPrices, "coin"> {
+  const meta = payer?.visit === undefined ? undefined : view.get(keys.meta);
+  if (!payer || !meta) return {};
+  const begunAt = uuidTimeOf(payer.id);
+  return begunAt > 0 && begunAt < (meta.lastingCodesSince ?? 0) ? {} : { coin: smallestCoin(meta.currency) };
 }
 
 /** Applies the rules' price factor by combining it with the group factor. */

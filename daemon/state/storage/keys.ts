@@ -114,7 +114,7 @@ export interface Meta {
   readonly secretsWithdrawnAt?: number;
   /** The box whose UUIDs the queues have under a shared name, even once it is gone; and the time of that upgrade. */
   readonly sharedUuids?: { readonly box: BoxId; readonly since?: number };
-  /** The time of the upgrade from which codes for printers outlast their slips. */
+  /** When older data was raised. Since then, codes for printers outlast their slips, and visitors pay whole coins. */
   readonly lastingCodesSince?: number;
 }
 

@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "#domain/ids.ts";
+import { type CommandId, type UserId, uuidTimeOf } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import { maxVisitHours, maxVisits, visitDigits } from "#domain/people/visit.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { closeEndedUsersOnce } from "#features/people/account-closing.ts";
 import { createSignIn } from "#features/sign-in/credential-check.ts";
 import type { TillPersonView } from "#features/tills/routes.ts";
+import { keys } from "#state/storage/keys.ts";
 import { maxDigits } from "#terminals/states-and-timeouts.ts";
 import {
   cookieOf,
@@ -319,7 +320,7 @@ test("phone, till and release agree on the amount, after each document, choice o
   it.box.world.must({ name: "reserve", by, job, printer, shown: money(6_000), settler: it.box.deps.box });
 });
 
-test("a visitor is asked and charged whole coins, and a till moves nothing else", async () => {
+test("a visitor is asked and charged whole coins", async () => {
   await using it = await startFurnishedApi();
   it.box.config.visits = { ...forADay, group: "visitor" };
   await must(it.socket, "PUT /prices/default", { mono: 1_125, color: 3_000 });
@@ -338,6 +339,22 @@ test("a visitor is asked and charged whole coins, and a till moves nothing else"
   assert.equal((await must(phone, "GET /me/visit")).bill.total, 1_200);
   const settler = it.box.deps.box;
   it.box.world.must({ name: "reserve", by, job, printer: hall, shown: money(1_200), settler });
+});
+
+test("a visit that began before older data was raised keeps its prices, and a later one pays whole coins", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = { ...forADay, group: "visitor" };
+  await must(it.socket, "PUT /prices/default", { mono: 1_125, color: 3_000 });
+  const phone = await visitAt(it);
+  const { id } = userOf(it, (await must(phone, "GET /me/visit")).code);
+  it.box.hold("Essay", id);
+  const { world } = it.box;
+  const readDueIfRaisedAt = async (lastingCodesSince: number): Promise<number> => {
+    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), lastingCodesSince }]]));
+    return (await must(phone, "GET /me/visit")).bill.total;
+  };
+  assert.equal(await readDueIfRaisedAt(uuidTimeOf(id) + 1), 2_250);
+  assert.equal(await readDueIfRaisedAt(uuidTimeOf(id) - 1), 2_300);
 });
 
 test("a visitor is offered only the printers where they can type their code", async () => {
