@@ -38,7 +38,10 @@ const run = promisify(execFile);
 const observer = 2;
 const sharedName = "print.school.example";
 
-for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
+const archives = globSync(join(folder, "cluster-*.tar.gz")).sort();
+
+// The oldest cluster takes both steps: it is raised, and then upgraded like that of the last release.
+for (const archive of isSweep ? archives : archives.slice(0, 1)) {
   const name = basename(archive, ".tar.gz");
   const held = JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")) as ReleasedCluster;
 
