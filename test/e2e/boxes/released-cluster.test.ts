@@ -69,6 +69,8 @@ for (const archive of isSweep ? archives : archives.slice(0, 1)) {
     const addresses = site.stations.map((_, i) => links.addressOf(i));
     if (old) await offerBoxByBox(site, { addresses, program: today.program, level: held.level });
     await site.sendWithRetries(0, "POST", "cluster/search", { addresses });
+    for (const i of site.stations.keys())
+      await until(async () => isServing(site.running(i).log()), "the box starts again with raised data");
     await site.reconnect();
     await assertBookedOnce(site, held);
     await untilEqualInCluster("the level rises", async () => (await site.view(observer))?.level, today.level);
@@ -81,6 +83,10 @@ for (const archive of isSweep ? archives : archives.slice(0, 1)) {
     await assertBookedOnce(site, held);
   });
 }
+
+/** A box that waits for its data to be raised says so after its start, and later starts again. */
+const isServing = (log: string): boolean =>
+  log.lastIndexOf('"msg":"ready"') > log.lastIndexOf("It serves nobody");
 
 interface Offer {
   readonly addresses: readonly string[];
