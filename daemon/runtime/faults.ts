@@ -10,6 +10,15 @@ export type PrinterTrouble =
   | "printer-unreachable" // the printer is off or not on the network
   | "printer-garbled" // the printer's response cannot be parsed
   | "printer-refuses" // the printer rejected the request
+  | "printer-rejects-document" // the printer cannot read the document in the format that it was sent
+  | "printer-too-large" // the printer finds the job too large
+  | "printer-wants-password" // the printer demands a password, and the box has none
+  | "printer-wrong-password" // the printer refuses the password that the box has
+  | "printer-wants-account" // the printer demands an account, or refuses the one that it was given
+  | "printer-holds-job" // the printer holds the job until somebody acts at its panel
+  | "printer-not-there" // something answers at the address, but no printer at this path
+  | "printer-tls-failed" // the printer answers, but no encrypted connection can be made
+  | "printer-error" // the printer reports an error of its own
   | "printer-not-accepting" // the printer is not accepting jobs now
   | "printer-cannot" // the printer lacks a requested feature
   | "printer-busy" // the printer is busy with other jobs

@@ -19,8 +19,8 @@ export interface FormatCapabilities {
    */
   readonly byFormat?: Readonly<Record<string, FormatSupport>>;
   /**
-   * Set if the box must make all copies itself, whatever the printer advertises. Never stored:
-   * {@link trustedCapabilities} derives it from the printer's calibration test.
+   * Set if the box must make all copies itself, whatever the printer advertises. It follows from
+   * a habit, or {@link trustedCapabilities} derives it from the printer's calibration test.
    */
   readonly singleCopies?: true;
 }

@@ -56,9 +56,15 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   >;
   /** Set for a print server (CUPS), whose page count shows what it forwarded and not what was printed. */
   readonly passesOn?: true;
+  /** Formats that the box sends only if it cannot print the job in another, in lower case. */
+  readonly avoids?: readonly string[];
+  /** What the printer itself said, if its habits have narrowed these capabilities (`printer-habits.ts`). */
+  readonly announced?: AnnouncedFeatures;
   /** When the printer was last queried. 0 if it has never answered, so these capabilities are assumed. */
   readonly askedAt: number;
 }
+
+export type AnnouncedFeatures = Pick<Capabilities, "formats" | "duplex" | "color" | "colorModes">;
 
 export type ColorSupport = Pick<Capabilities, "color" | "colorUnknown">;
 

@@ -8,6 +8,7 @@ import type { ReleaseMode } from "../people/user.ts";
 import type { PrinterAccounting } from "./accounting-code.ts";
 import type { DeviceIdentity } from "./device-identity.ts";
 import type { Capabilities } from "./printer-capabilities.ts";
+import type { Habit } from "./printer-habits.ts";
 import type { QueueDefaults } from "./queue-defaults.ts";
 import type { QueueDriver } from "./queue-driver.ts";
 
@@ -31,6 +32,13 @@ export interface SnmpReader {
   readonly keys?: string;
 }
 
+/** The user and password that a printer demands of whoever prints. */
+export interface PrinterLogin {
+  readonly user: string;
+  /** The password, encrypted. */
+  readonly sealed: string;
+}
+
 export interface Printer {
   readonly name: PrinterName;
   /** `ipp:`, `ipps:`, `socket:`, `lpd:`, `usb:` or `folder:`. */
@@ -51,6 +59,11 @@ export interface Printer {
   readonly evidence?: EvidenceProfile;
   /** Set if the calibration print came out but the printer reported no pages. */
   readonly countsNothing?: true;
+  /** What it was seen to refuse or ignore. `capabilities` has their effect. */
+  readonly habits?: readonly Habit[];
+  /** The media type in which it gets every document that the box can convert. Chosen by the box if absent. */
+  readonly format?: string;
+  readonly login?: PrinterLogin;
   /** SNMPv3 credentials. Defaults to the box's SNMP settings. */
   readonly snmp?: SnmpReader;
   /** Opening hours. If absent, the printer is always open. */

@@ -9,6 +9,7 @@ import {
   type SeenDevice,
 } from "#domain/printers/device-identity.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { asAnnounced } from "#domain/printers/printer-habits.ts";
 import { deviceOf, isSameModel } from "#domain/printers/printing.ts";
 import { type Fault, isFault, printerFault } from "#runtime/faults.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
@@ -96,6 +97,6 @@ export function isOtherModel(
   if (known === undefined || known.askedAt === 0) return false;
   // Silence about colour contradicts only a record by which the device itself listed colour modes.
   const isTelling = color !== undefined && (!colorUnknown || known.colorModes !== undefined);
-  const isOtherColor = isTelling && color !== known.color;
+  const isOtherColor = isTelling && color !== asAnnounced(known).color;
   return !isSameModel(known.makeModel, makeModel) || isOtherColor;
 }

@@ -1,6 +1,7 @@
 // Monitors this box's printers: opens the driver for each, polls them regularly, and keeps their last known
 // state.
 import type { Accounting } from "#accounting.ts";
+import { isSamePrinterHost } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId, PrinterName, ReservationId } from "#domain/ids.ts";
 import type { CountingProfile } from "#domain/jobs/charges/page-count-evidence.ts";
@@ -10,8 +11,9 @@ import type { MeterValues } from "#domain/printers/meter-reading.ts";
 import { toOwnHost } from "#domain/printers/metered-device.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { asAnnounced } from "#domain/printers/printer-habits.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
-import { deviceOf, type Printer, type SnmpReader } from "#domain/printers/printing.ts";
+import { deviceOf, type Printer, type PrinterLogin, type SnmpReader } from "#domain/printers/printing.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { authorityOf } from "#ipp-protocol/client.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
@@ -25,6 +27,7 @@ import type { PrinterDevice, Progress } from "./drivers/driver-interface.ts";
 import { trustWithoutPinning } from "./drivers/ipp/certificate-pinning.ts";
 import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb/usb.ts";
+import { HabitBook } from "./habit-book.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
 import { decryptSnmpUser, type SnmpUser } from "./snmp/user.ts";
 import type { TrialWatcher } from "./trial-watcher.ts";
@@ -48,7 +51,7 @@ export interface PrinterMonitorDeps extends DeviceDeps {
   readonly box: BoxId;
   /** Records what a printer's own counter shows between jobs. */
   readonly pages?: Pick<PageCounts, "note" | "forget">;
-  /** Decrypts the SNMP credentials stored in a printer's record. */
+  /** Decrypts the passwords stored in a printer's record. */
   readonly decrypt?: Secrets["decrypt"];
   /** Wraps each printer's driver. */
   readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
@@ -81,10 +84,9 @@ const identityTimeoutMs = 500;
 /** Opens the driver of each printer, polls it, and notifies listeners when its condition changes. */
 export class PrinterMonitor {
   readonly #deps: PrinterMonitorDeps;
-  readonly #devices = new Map<
-    PrinterName,
-    { readonly uri: string; readonly snmp: SnmpReader | undefined; readonly device: PrinterDevice }
-  >();
+  readonly habits: HabitBook;
+  /** `settings` is a text of all that the driver was opened with. */
+  readonly #devices = new Map<PrinterName, { readonly settings: string; readonly device: PrinterDevice }>();
   readonly #conditions = new Map<PrinterName, PrinterCondition>();
   readonly #listeners = new Set<() => void>();
   /** When each printer's capabilities were last fetched since the box started (monotonic ms). */
@@ -98,6 +100,7 @@ export class PrinterMonitor {
   constructor(deps: PrinterMonitorDeps) {
     this.#deps = deps;
     this.#watch = new DeviceWatch(deps);
+    this.habits = new HabitBook(deps);
   }
 
   /** Aborts the requests in progress, so that shutdown does not wait for sleeping printers. */
@@ -122,14 +125,25 @@ export class PrinterMonitor {
    */
   deviceFor(name: PrinterName, uri = this.addressOf(name)): PrinterDevice {
     const known = this.#devices.get(name);
-    const snmp = this.#deps.accounting.query({ name: "printer", printer: name })?.snmp;
-    if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user)
-      return known.device;
-    const driver = openPrinter(uri, this.#depsFor(name, snmp));
+    const { snmp, format, login } = this.#deps.accounting.query({ name: "printer", printer: name }) ?? {};
+    const settings = JSON.stringify([uri, snmp?.keys, snmp?.user, format, login]);
+    if (known?.settings === settings) return known.device;
+    const driver = openPrinter(uri, {
+      ...this.#depsFor(name, snmp),
+      habits: this.habits.at(name, uri),
+      ...defined({ format, login: this.#decryptLogin(name, uri, login) }),
+    });
     if (isRefusal(driver)) throw printerFault(`no driver takes the address of ${name}`, "never");
     const device = this.#deps.wrap?.(driver, name) ?? driver;
-    this.#devices.set(name, { uri, snmp, device });
+    this.#devices.set(name, { settings, device });
     return device;
+  }
+
+  /** A password goes only to the address for which it was typed. */
+  #decryptLogin(name: PrinterName, uri: string, login: PrinterLogin | undefined): DeviceDeps["login"] {
+    if (!login || !isSamePrinterHost(uri, this.addressOf(name))) return undefined;
+    const password = this.#deps.decrypt?.(login.sealed);
+    return password === undefined ? undefined : { user: login.user, password };
   }
 
   #userOf(reader: SnmpReader | undefined): SnmpUser | undefined {
@@ -174,7 +188,8 @@ export class PrinterMonitor {
     try {
       const fetched = await this.deviceFor(name).capabilities(newTimeout());
       await this.#fetchStatus(name, newTimeout());
-      const before = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
+      const stored = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
+      const before = stored && asAnnounced(stored);
       // A printer that reported nothing (asleep or busy) keeps the capabilities that it last reported.
       // What was only assumed of its colour is assumed anew.
       const capabilities =
@@ -404,6 +419,7 @@ export class PrinterMonitor {
       this.#probedAt.delete(name);
     if (lifeCount) this.#deps.pages?.note(deviceOf({ uri }), lifeCount);
     await this.#watch.record(name);
+    await this.habits.save(name);
     return device;
   }
 

@@ -14,8 +14,8 @@ export type PrinterSwitch = {
 type Settings = Partial<Pick<Printer, PrinterSetting>>;
 
 /** An empty text or list, `false`, opening hours that list none, and `none` each remove their setting. */
-export type PrinterChange = Omit<Settings, "snmp" | "accounting"> & {
-  readonly [Field in "snmp" | "accounting"]?: NonNullable<Printer[Field]> | "none";
+export type PrinterChange = Omit<Settings, "snmp" | "accounting" | "login"> & {
+  readonly [Field in "snmp" | "accounting" | "login"]?: NonNullable<Printer[Field]> | "none";
 };
 
 const printerSettings = Object.entries(printerFields).flatMap(([field, rule]) =>
@@ -24,11 +24,12 @@ const printerSettings = Object.entries(printerFields).flatMap(([field, rule]) =>
 
 /** Picks the settings that have a value, in the order of the table. */
 export function toStoredSettings(change: PrinterChange): Settings {
-  const { snmp, accounting, open } = change;
+  const { snmp, accounting, login, open } = change;
   return withoutEmpty({
     ...Object.fromEntries(printerSettings.map((field) => [field, change[field]])),
     snmp: snmp !== "none" && snmp,
     accounting: accounting !== "none" && accounting,
+    login: login !== "none" && login,
     open: open?.hours.length !== 0 && open,
   });
 }

@@ -66,12 +66,22 @@ export const printerFields = {
       sealed: { audit: "hidden", label: "printer.accounting.code" },
     },
   },
+  format: { decidesRelease: "indirectly", audit: "name", label: "printer.format" },
+  login: {
+    decidesRelease: false,
+    label: "printer.login",
+    fields: {
+      user: { audit: "text", label: "printer.login.user" },
+      sealed: { audit: "hidden", label: "audit.field.password" },
+    },
+  },
   version: "internal",
   capabilities: "internal",
   identity: "internal",
   formerModel: "internal",
   evidence: "internal",
   countsNothing: "internal",
+  habits: "internal",
 } as const satisfies PrinterTable;
 
 export const queueFields = {

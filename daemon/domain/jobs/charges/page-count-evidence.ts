@@ -37,6 +37,14 @@ export interface Evidence {
 /** IPP's job-state reason for a job that a user canceled (RFC 8011 §5.3.8). */
 export const canceledByUserReason = "job-canceled-by-user";
 
+/** The print came out on one side of the paper, or in black, although its owner had asked otherwise. */
+export const sidesIgnoredReason = "sides-ignored";
+export const colorIgnoredReason = "color-ignored";
+/** The printer took the whole document and went idle, but forgot the job or tells nothing of jobs. */
+export const endUntoldReason = "job-end-untold";
+/** A printer that counts has completed the job without a page. */
+export const printedNothingReason = "printer-printed-nothing";
+
 /** What is known of a print whose box was declared dead. Its owner says from which page it goes on. */
 export const lostBoxEvidence: Evidence = {
   source: "quote",
@@ -76,6 +84,8 @@ export interface EvidenceProfile {
   readonly copiesProven?: true;
   /** Set if calibration did not show a second copy being printed, so the box makes all copies itself. */
   readonly singleCopies?: true;
+  /** Set if calibration showed that its count of sheets is right in two-sided printing. */
+  readonly countsSheets?: true;
   readonly calibratedAt: number;
   /** Where the page count of the calibration print came from, such as IPP, PJL or SNMP. */
   readonly source?: EvidenceSource;

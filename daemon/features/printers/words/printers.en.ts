@@ -1,6 +1,9 @@
 // English texts for a printer's page in the admin console, and for what the box reports about the printer,
 // such as its toner and its test page.
 export const printer = {
+  "printer.format": "Format sent",
+  "printer.login": "Printer's password",
+  "printer.login.user": "User",
   "test-page": "Print a test page",
   "test-page.printing": "Printing a test page[[, free of charge]].",
   "test-page.printed": "Test page printed at {name}.",

@@ -5,6 +5,9 @@ import type { Translation } from "#words/shape.ts";
 import type { printer as english } from "./printers.en.ts";
 
 export const printer: Translation<typeof english> = {
+  "printer.format": "Format envoyé",
+  "printer.login": "Mot de passe de l'imprimante",
+  "printer.login.user": "Utilisateur",
   "test-page": "Imprimer une page de test",
   "test-page.printing": "Impression d'une page de test[[, gratuite]].",
   "test-page.printed": "Page de test imprimée sur {name}.",

@@ -106,6 +106,8 @@ export interface Progress {
   readonly resumable?: true;
   /** Set if the printer has stopped with the whole document in its memory, and cannot be told to drop it. */
   readonly keeps?: true;
+  /** Set, with `stopped`, if the printer holds this job back and would print others. */
+  readonly held?: true;
 }
 
 export interface JobWatcher {

@@ -6,6 +6,7 @@ import type { Clock } from "#runtime/clock.ts";
 import { printerFault } from "#runtime/faults.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import type { Random } from "#runtime/random.ts";
+import type { KnownHabits } from "../habit-book.ts";
 import type { AgentDeps } from "../snmp/agent.ts";
 import type { SnmpAccess } from "../snmp/connection.ts";
 import { withSnmpAgent } from "../snmp/driver-supplement.ts";
@@ -31,6 +32,11 @@ export interface DeviceDeps {
   readonly trust: CertificateTrust;
   /** The simulated printers. Omitted unless the settings enable them; `simulated:` URIs are then refused. */
   readonly simulated?: SimulatedPrinters;
+  /** The printer's habits, which its driver follows and adds to. If omitted, they last as long as the driver. */
+  readonly habits?: KnownHabits;
+  /** The format that an operator has chosen. The driver sends it even if the printer does not list it. */
+  readonly format?: string;
+  readonly login?: { readonly user: string; readonly password: string };
   /** Where to look for USB devices; defaults to Linux's standard paths. */
   readonly usb?: UsbPlaces;
   /** SNMP access to printers. If omitted, SNMP is not used. */

@@ -9,8 +9,10 @@ import { defined } from "#domain/defined.ts";
 import { type CopierName, isName, type PrinterName, type QueueName } from "#domain/ids.ts";
 import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import { applyHabits, asAnnounced, changeHabits, type HabitChange } from "#domain/printers/printer-habits.ts";
 import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -48,11 +50,15 @@ export interface PrinterCommands {
     answer: Done;
   };
   "report-printer": {
-    /** `found` gives an identity to a printer that has none and is still at that address. */
+    /**
+     * `found` gives an identity to a printer that has none and is still at that address. `habits` too count only
+     * at their address, and not until every box is updated.
+     */
     input: {
       printer: PrinterName;
       capabilities?: Capabilities;
       found?: { uri: string; identity: DeviceIdentity };
+      habits?: { uri: string } & HabitChange;
     } & PageEvidence;
     answer: Done;
   };
@@ -95,7 +101,7 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
     before !== undefined && JSON.stringify(toStoredSettings(before)) === JSON.stringify(settings);
   // Fields that a later version wrote are kept.
   const unknown = Object.entries(before ?? {}).filter(([field]) => !Object.hasOwn(printerFields, field));
-  view.put(keys.printer(command.printer), {
+  putPrinter(view, {
     ...Object.fromEntries(unknown),
     ...carryMeasurementsOver(command, before, isSame && !command.keepsDevice),
     name: command.printer,
@@ -109,6 +115,12 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
   return auditChange(view, command, "printer set", command.printer, command.uri);
 }
 
+/** Stores a printer with its capabilities narrowed to its habits and its operator's choice of a format. */
+function putPrinter(view: View, printer: Printer): void {
+  const capabilities = printer.capabilities && applyHabits(printer.capabilities, printer);
+  view.put(keys.printer(printer.name), { ...printer, ...defined({ capabilities }) });
+}
+
 /** Returns what is known of the printer's device, unless the command means another device. */
 function carryMeasurementsOver(
   command: Command<"set-printer">,
@@ -116,7 +128,7 @@ function carryMeasurementsOver(
   acceptsDevice: boolean,
 ): Partial<Printer> {
   if (!before) return pickCountingFields(command);
-  const { capabilities, identity, formerModel } = before;
+  const { capabilities, identity, formerModel, habits } = before;
   const device = compareDevices(identity, command.answering);
   // Each protocol has its own capabilities, and its own way to count.
   const isKept =
@@ -125,7 +137,7 @@ function carryMeasurementsOver(
       : device === "same" && protocolOf(before.uri) === protocolOf(command.uri);
   if (!isKept) return pickCountingFields(command);
   return {
-    ...defined({ capabilities, identity, formerModel: acceptsDevice ? undefined : formerModel }),
+    ...defined({ capabilities, identity, habits, formerModel: acceptsDevice ? undefined : formerModel }),
     ...pickCountingFields(before),
   };
 }
@@ -152,16 +164,19 @@ const pickCountingFields = ({
 const isAnotherModel = ({ capabilities: before }: Printer, now: Capabilities | undefined): boolean =>
   !isSameModel(before?.makeModel ?? "", now?.makeModel ?? "");
 
-/** If the printer reports a different model than before, its earlier calibration is discarded. */
+/** If the printer reports a different model than before, its earlier calibration and its habits are discarded. */
 function reportPrinter(command: Command<"report-printer">, view: View): Done | Refusal {
   const before = view.get(keys.printer(command.printer));
   if (!before) return notFound("printer", command.printer);
   const { capabilities } = command;
-  const { evidence: _1, countsNothing: _2, formerModel: _3, ...rest } = before;
+  const { evidence: _1, countsNothing: _2, formerModel: _3, habits: _4, ...rest } = before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
   const measured = pickCountingFields(isMeasured || isAnotherModel(before, capabilities) ? command : before);
-  view.put(keys.printer(command.printer), {
+  const change = command.habits?.uri === before.uri && isEveryBoxUpdated(view) ? command.habits : {};
+  const habits = changeHabits(isAnotherModel(before, capabilities) ? [] : before.habits, change);
+  putPrinter(view, {
     ...rest,
+    ...(habits.length > 0 ? { habits } : {}),
     ...(capabilities ? { capabilities } : {}),
     ...measured,
     ...describeDevice(command, before, isMeasured),
@@ -176,7 +191,7 @@ function describeDevice(
   before: Printer,
   isCalibrated: boolean,
 ): Pick<Printer, "identity" | "formerModel"> {
-  const known = before.capabilities;
+  const known = before.capabilities && asAnnounced(before.capabilities);
   const isChanged =
     known?.askedAt !== 0 &&
     (isAnotherModel(before, now) || (now !== undefined && now.color !== known?.color));

@@ -16,7 +16,7 @@ import {
   type ForecastRequest,
   forecastCuts,
 } from "#state/cut-forecast.ts";
-import { featureLevelOf } from "#state/feature-levels.ts";
+import { featureLevelOf, isEveryBoxUpdated } from "#state/feature-levels.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { QueryTable } from "../query-table.ts";
 import { emptyInScope } from "../scope-rules.ts";
@@ -43,6 +43,8 @@ export interface ClusterQueries {
   "update-report": { input: { box: BoxId }; answer: UpdateReport | undefined };
   /** The feature level that every box supports. */
   level: { input: object; answer: number };
+  /** Whether what this release adds is switched on. */
+  "every-box-updated": { input: object; answer: boolean };
   incarnation: { input: object; answer: string };
 }
 
@@ -78,5 +80,6 @@ export const clusterQueries: QueryTable<ClusterQueries> = {
   rollout: { answer: (state) => state.get(keys.rollout), scope: "unscoped" },
   "update-report": { answer: (state, { box }) => state.get(keys.updateReport(box)), scope: "unscoped" },
   level: { answer: (state) => featureLevelOf(state.get(keys.meta)), scope: "unscoped" },
+  "every-box-updated": { answer: (state) => isEveryBoxUpdated(state), scope: "unscoped" },
   incarnation: { answer: (state) => state.get(keys.meta)?.incarnation ?? "", scope: "unscoped" },
 };

@@ -1,0 +1,113 @@
+// What a printer was seen to refuse or ignore, whatever it announces, and what it can therefore be asked to do.
+// A habit is learnt from the printer's own answers or from the person who calibrates it, never from its name.
+import { defined } from "../defined.ts";
+import type { AnnouncedFeatures, Capabilities } from "./printer-capabilities.ts";
+
+/** In the order in which a printer's page lists them. */
+export const namedHabits = [
+  "ipp-1.1", // the newest version of IPP that it answers
+  "ipp-1.0",
+  "needs-tls", // demands encryption at an ipp: address
+  "old-tls", // encrypts only with TLS 1.0 or 1.1
+  "no-chunks", // must be told a document's length beforehand
+  "no-send-document", // lists Create-Job and Send-Document, and refuses one of them
+  "plain-names", // refuses a user's name or a title that is long or not ASCII
+  "ignores-copies",
+  "ignores-sides",
+  "ignores-color", // prints black when it is asked for colour
+  "ignores-black", // prints colour when it is asked for black
+  "forgets-jobs", // no longer knows a job once it has ended
+  "silent-about-jobs", // tells no job's state
+] as const;
+
+export type NamedHabit = (typeof namedHabits)[number];
+
+/** `rejects:` is followed by a media type in lower case. */
+export type Habit = NamedHabit | `rejects:${string}`;
+
+export const habitOfRejecting = (format: string): Habit => `rejects:${format.toLowerCase()}`;
+
+export const isNamedHabit = (habit: string): habit is NamedHabit =>
+  (namedHabits as readonly string[]).includes(habit);
+
+/** Lists the formats that a printer rejects, in lower case. */
+export const listRejectedFormats = (habits: readonly Habit[] = []): readonly string[] =>
+  habits.flatMap((habit) => /^rejects:(.+)$/.exec(habit)?.[1] ?? []);
+
+export interface HabitChange {
+  readonly learnt?: readonly Habit[];
+  readonly forgotten?: readonly Habit[];
+}
+
+/** More than the named habits and all formats that a box sends. */
+const maxHabits = 32;
+
+export const changeHabits = (
+  habits: readonly Habit[] = [],
+  { learnt = [], forgotten = [] }: HabitChange,
+): readonly Habit[] =>
+  [...new Set([...habits.filter((habit) => !forgotten.includes(habit)), ...learnt])].slice(0, maxHabits);
+
+/** What is known of a printer besides what it announces. */
+export interface Experience {
+  readonly habits?: readonly Habit[] | undefined;
+  /** The format that an operator has chosen. */
+  readonly format?: string | undefined;
+}
+
+/** Returns the capabilities as the printer announced them, without the effect of {@link applyHabits}. */
+export function asAnnounced(capabilities: Capabilities): Capabilities {
+  const { announced, avoids: _, singleCopies: __, ...rest } = capabilities;
+  return announced ? { ...rest, ...announced } : capabilities;
+}
+
+/**
+ * Narrows a printer's capabilities to what it really does. They are stored so, and prices and offers therefore
+ * follow the habits without knowing them.
+ */
+export function applyHabits(capabilities: Capabilities, experience: Experience): Capabilities {
+  const own = asAnnounced(capabilities);
+  const changes = { ...narrowOptions(own, experience), ...narrowFormats(own, experience) };
+  if (Object.keys(changes).length === 0) return own;
+  const { formats, duplex, color, colorModes } = own;
+  const announced: AnnouncedFeatures = { formats, duplex, color, ...defined({ colorModes }) };
+  return { ...own, ...changes, announced };
+}
+
+function narrowOptions({ colorModes }: Capabilities, { habits = [] }: Experience): Partial<Capabilities> {
+  const ignoredModes = [
+    ...(habits.includes("ignores-color") ? ["color"] : []),
+    ...(habits.includes("ignores-black") ? ["monochrome"] : []),
+  ];
+  return {
+    ...(habits.includes("ignores-copies") ? { singleCopies: true } : {}),
+    ...(habits.includes("ignores-sides") ? { duplex: false } : {}),
+    ...(habits.includes("ignores-color") ? { color: false } : {}),
+    ...(colorModes && ignoredModes.length > 0
+      ? { colorModes: colorModes.filter((mode) => !ignoredModes.includes(mode)) }
+      : {}),
+  };
+}
+
+/** The operator's choice of a format holds above what the printer lists, and above what it has rejected. */
+function narrowFormats({ formats }: Capabilities, { habits, format }: Experience): Partial<Capabilities> {
+  if (format === undefined) {
+    const avoids = listRejectedFormats(habits);
+    return avoids.length > 0 ? { avoids } : {};
+  }
+  const others = formats.map((each) => each.toLowerCase()).filter((each) => each !== format.toLowerCase());
+  return { avoids: others, ...(others.length === formats.length ? { formats: [...formats, format] } : {}) };
+}
+
+/** Says whether a printer announces two sides, or colour, and does not print so. */
+export const ignoresFeature = (capabilities: Capabilities, feature: "duplex" | "color"): boolean =>
+  capabilities.announced?.[feature] === true && !capabilities[feature];
+
+export const isAvoided = ({ avoids }: Capabilities, format: string): boolean =>
+  avoids?.includes(format.toLowerCase()) === true;
+
+/** Returns the capabilities without the formats that are avoided, or undefined if none is. */
+export function withoutAvoidedFormats(capabilities: Capabilities): Capabilities | undefined {
+  const { avoids, ...rest } = capabilities;
+  return avoids && { ...rest, formats: rest.formats.filter((format) => !isAvoided(capabilities, format)) };
+}
