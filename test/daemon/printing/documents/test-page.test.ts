@@ -103,7 +103,7 @@ test("a test page waits while another job prints, and then reports the printer a
     name: "odile",
   });
   clock.advance(maxTimeoutMs);
-  assert.match(toSentence(await busy), /too many jobs are waiting/);
+  assert.match(toSentence(await busy), /it is busy/);
   held.resolve();
   await job;
   assert.equal(printer.paper.length, 1, "it does not come out later");
