@@ -207,7 +207,7 @@ export type RefusalCode =
   | "restore-under-way"
   | "field-synced" // the user's `field` is synchronised from directory or list `name`; change it there
   | "job-sent-twice" // the same document was sent just before
-  | "job-waited-too-long" // a direct queue has given up printing the job by itself; printer `name` stayed off
+  | "job-waited-too-long" // the box has given up printing the job; printer `name` stayed off, or `printer` gave `causes`
   | "job-field-needed" // the required job field `name` has no value
   | "activity-needed" // the user can charge several activities (projects) and chose none
   | "pin-needed" // printer `name` needs a PIN as well as the card

@@ -133,7 +133,7 @@ export interface EndedView {
   readonly refunded?: Money;
   /** The job is still held, because nothing was printed or it was not tried. */
   readonly waits: boolean;
-  /** Keywords for why nothing was printed. */
+  /** Keywords for why the job did not come out whole, or not as asked. */
   readonly reasons?: readonly string[];
   /** Why a person should review the job, as a key of the translated texts. */
   readonly review?: string;

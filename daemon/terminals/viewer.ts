@@ -1,5 +1,6 @@
 // The language, currency and time zone of whoever views a screen, and the phrases that text screens and
 // two-line displays share. Pure.
+
 import type { PageLayout } from "#domain/jobs/document.ts";
 import type { UsableAmount } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
@@ -12,12 +13,13 @@ import { messageSentence } from "#words/messages.ts";
 import { refusedPriceKey } from "#words/money/missing-price.ts";
 import { offerSentences, priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { usableSentence } from "#words/money/purses.ts";
+import { endCausesSentence } from "#words/printing/print-end.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { differenceSentences } from "#words/printing/size-change.ts";
 import { standstillSentence } from "#words/printing/standstill.ts";
 import { faultSentence } from "#words/problems/faults.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { reasonSentence, reviewSentence } from "#words/reasons.ts";
+import { reviewSentence } from "#words/reasons.ts";
 import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
 import type { Problem } from "./states-and-timeouts.ts";
 import { sanitizeText } from "./text/cell-text.ts";
@@ -79,17 +81,9 @@ export const dots = (count: number): string => "•".repeat(count);
 export const reasonsText = ({ language }: Viewer, reasons: readonly string[]): string =>
   standstillSentence(language, reasons.map(sanitizeText));
 
-/** Says why nothing came out of a printer, or returns "" if none of the reasons has a translation. */
-export function failureReasonText(viewer: Viewer, printer: string, reasons: readonly string[] = []): string {
-  const { language } = viewer;
-  const sentences = new Set(reasons.flatMap((reason) => reasonSentence(language, reason) ?? []));
-  return sentences.size === 0
-    ? ""
-    : say(language, "screen.result.why", {
-        printer: printerText(viewer, printer),
-        reasons: [...sentences].join(", "),
-      });
-}
+/** Says why a job did not come out whole or as asked, or returns "" if there is nothing to say. */
+export const endCausesText = (viewer: Viewer, { printer, reasons }: EndedView): string =>
+  endCausesSentence(viewer.language, printerText(viewer, printer), reasons);
 
 /** Returns the text for a listed job's price, or for the reason why the job has no price. */
 export function costText(viewer: Viewer, row: RowView): string {
@@ -171,7 +165,11 @@ export const countUnknownResults = (ended: readonly EndedView[]): number =>
  * are left out, because they were never charged.
  */
 export const knownRefund = (ended: readonly EndedView[]): Money =>
-  money(sumBy(ended, (each) => (each.waits || isResultUnknown(each) ? 0 : (each.refunded ?? 0))));
+  money(
+    sumBy(ended, (each) =>
+      each.waits || isResultUnknown(each) || each.impressions === each.expected ? 0 : (each.refunded ?? 0),
+    ),
+  );
 
 /** Says whether the box cannot tell how much of a finished job came out. */
 export const isResultUnknown = ({ review, waits, impressions = 0 }: EndedView): boolean =>

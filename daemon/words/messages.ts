@@ -1,6 +1,7 @@
 // Builds the text of a notification to a user. Pure.
 import { driverOptions } from "#domain/jobs/driver-file.ts";
 import { asksForAnswer } from "#domain/jobs/job-question.ts";
+import { splitCauses } from "#domain/jobs/print-end.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { money } from "#domain/money/money.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
@@ -15,6 +16,7 @@ import { formatMoney, formatTime } from "./format.ts";
 import { type Language, say } from "./index.ts";
 import { purseLabel } from "./money/purses.ts";
 import { placeCharges } from "./place-usage.ts";
+import { endCausesSentence } from "./printing/print-end.ts";
 import { sizeText } from "./printing/size-change.ts";
 import { refusalSentence } from "./problems/refusal-sentence.ts";
 
@@ -31,7 +33,7 @@ export function messageSentence(
 ): string {
   const { purse, purseTitle, decision, reason, rest } = message.facts ?? {};
   const kept = rest && message.event === "refunded" ? ` ${say(language, "rest.kept")}` : "";
-  const ending = releaserText(language, message) + kept;
+  const ending = causesText(language, message) + releaserText(language, message) + kept;
   if (purse === undefined || message.problem !== undefined || (decision === undefined && !placeCharges()))
     return eventSentence(language, message, currency, title, zone) + ending;
   const payer = purseLabel(language, purse as Purse, purseTitle?.toString());
@@ -39,6 +41,13 @@ export function messageSentence(
     return `${eventSentence(language, message, currency, title, zone)} ${say(language, "purse.paid-by", { payer })}${ending}`;
   const refunded = formatMoney(language, message.refunded ?? money(0), currency);
   return say(language, "message.refund-to-purse", { title, refunded, payer, reason: String(reason) });
+}
+
+/** Returns an extra sentence with why a print stopped or which option it lacks, or "". */
+function causesText(language: Language, { problem, printer, facts }: Message): string {
+  // A refusal's own sentence has its causes.
+  const sentence = problem ? "" : endCausesSentence(language, printer, splitCauses(facts?.["causes"]));
+  return sentence === "" ? "" : ` ${sentence}`;
 }
 
 /** Returns an extra sentence naming who printed the job for its owner, or "". */

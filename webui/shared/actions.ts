@@ -1,6 +1,6 @@
 // Sends what a user asks for to the box, reports it, and refetches what it may have changed.
 import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
-import { createContext, useContext, useRef } from "react";
+import { createContext, type Dispatch, type SetStateAction, useContext, useEffect, useRef } from "react";
 import type { RouteName } from "#contract.ts";
 import {
   type Answer,
@@ -19,9 +19,20 @@ export interface Toast {
   readonly sentence: string;
   /** Undoes the action. Omit it if the action cannot be undone. */
   readonly undo?: (() => Promise<unknown>) | undefined;
+  /** What the sentence is about, for {@link useToastWithdrawal}. */
+  readonly subject?: string;
 }
 
-export const ToastContext = createContext<(toast: Toast) => void>(() => undefined);
+export const ToastContext = createContext<Dispatch<SetStateAction<Toast | undefined>>>(() => undefined);
+
+/** Closes the toast about `subject` once there is `news` that overtakes it. */
+export function useToastWithdrawal(subject: string, news: string | undefined): void {
+  const setToast = useContext(ToastContext);
+  useEffect(() => {
+    if (news !== undefined) setToast((toast) => (toast?.subject === subject ? undefined : toast));
+  }, [setToast, subject, news]);
+}
+
 /** Returns a function that shows a toast, with an optional undo. */
 export const useToast = (): ((toast: Toast) => void) => useContext(ToastContext);
 

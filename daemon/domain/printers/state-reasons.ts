@@ -6,7 +6,6 @@ const stages: ReadonlySet<string> = new Set([
   "job-canceled-by-user",
   "job-completed-successfully",
   "job-completed-with-warnings",
-  "job-end-untold",
   "job-incoming",
   "job-interpreting",
   "job-outgoing",
@@ -23,6 +22,7 @@ const vagueReasons: ReadonlySet<string> = new Set([
   "aborted-by-system",
   "errors-detected",
   "job-completed-with-errors",
+  "job-end-untold",
   "other",
   "printer-stopped",
   "resources-are-not-ready",
@@ -46,4 +46,13 @@ export function listCauses(reasons: readonly string[] = []): string[] {
   );
   const exact = causes.filter((reason) => !vagueReasons.has(reason));
   return exact.length > 0 ? exact : causes.slice(0, 1);
+}
+
+const busyReasons: readonly string[] = ["printer-busy", "spool-area-full"];
+
+/** Whether a printer that delays a job for these reasons is itself in order: it is busy, or holds this one job. */
+export function isPrinterWorking(reasons: readonly string[]): boolean {
+  const causes = listCauses(reasons);
+  if (causes.includes("printer-holds-job")) return true;
+  return causes.length > 0 && causes.every((cause) => busyReasons.includes(cause));
 }

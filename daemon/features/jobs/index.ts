@@ -62,6 +62,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     plainSenders,
     signedIn: signedInPeople,
     release: (request) => printing.releases.releaseOnce(request),
+    progressOf: (job) => printing.releases.progressOf(job),
     stops: printing.stops,
     windows: printing.windows,
     unreachableBox: printing.unreachableBox,

@@ -6,6 +6,7 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { copiesOf, passThroughFormats, type Tally, tallyOfCopy } from "#domain/jobs/document.ts";
 import {
+  awaitsTurn,
   hasStrength,
   isHeld,
   isOwnerOnly,
@@ -16,6 +17,7 @@ import {
 } from "#domain/jobs/job.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
 import { isFirstPart, isLatePages, latePagesIdOf, sentPartOf } from "#domain/jobs/job-parts.ts";
+import { causesOfQuestion } from "#domain/jobs/job-question.ts";
 import { toRestView } from "#domain/jobs/job-rest.ts";
 import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
 import { watermarkNumberOf } from "#domain/jobs/watermark.ts";
@@ -28,7 +30,7 @@ import { byNameOf, nameAuthor, userIdOf, userNameOf } from "#http/person-names.t
 import type { EndedJob } from "#state/release/job-index.ts";
 import { type Language, say } from "#words/index.ts";
 import { questionSentence } from "#words/messages.ts";
-import { standstillSentence } from "#words/printing/standstill.ts";
+import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { boxLabelOf } from "./job-refs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
@@ -51,7 +53,8 @@ export function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job):
  * the one at the cheapest printer of the job's queue.
  */
 export function buildJobView(
-  context: Core & Pick<JobsContext, "unreachableBox" | "isDocumentLost" | "deletions" | "printers">,
+  context: Core &
+    Pick<JobsContext, "unreachableBox" | "isDocumentLost" | "deletions" | "printers" | "progressOf">,
   job: Job,
   language: Language,
   printer?: PrinterName,
@@ -69,6 +72,7 @@ export function buildJobView(
   return {
     ...buildCommonJobFields(context, job),
     held,
+    ...describeUnprinted(context, job, language),
     ...describeLoss(context, job, language),
     ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
     ...(isOwnerOnly(job) ? { confidential: true as const } : {}),
@@ -88,7 +92,7 @@ export function buildJobView(
     ...(refusal
       ? { problem: refusal.refused, sentence: refusalSentence(language, refusal, context.currency) }
       : {}),
-    ...describeStoppedPrinter(context, job, language),
+    ...describeDelay(context, job, language),
   };
 }
 
@@ -132,16 +136,35 @@ function findAwaitedApprover({ accounting }: Core, { id, approvals }: Job): stri
   return refusal?.refused === "rule-approval-awaited" ? String(refusal.with?.["manager"]) : undefined;
 }
 
-/** If the job's printer is stopped, returns the stopped state and a sentence with the printer's reasons. */
-function describeStoppedPrinter(
-  { printers }: Pick<JobsContext, "printers">,
-  { state, printer }: Job,
+/** Says why nothing came out at a held job's last release. */
+function describeUnprinted(
+  { currency }: Core,
+  job: Job,
   language: Language,
-): Pick<JobView, "state" | "sentence"> | undefined {
-  const condition = state === "processing" && printer !== undefined ? printers.condition(printer) : undefined;
-  if (condition?.state !== "stopped") return undefined;
-  const reasons = standstillSentence(language, condition.reasons);
-  return { state: "processing-stopped", sentence: say(language, "screen.stopped", { reasons }) };
+): Pick<JobView, "sentence"> | undefined {
+  if (!isHeld(job) || causesOfQuestion(job.question).length === 0) return undefined;
+  return { sentence: questionSentence(language, job.question, currency) };
+}
+
+/** Says why a released job is not coming out. Of a job that another box prints, only its printer's state is known. */
+function describeDelay(
+  { printers, progressOf }: Pick<JobsContext, "printers" | "progressOf">,
+  job: Job,
+  language: Language,
+): Partial<Pick<JobView, "state" | "sentence" | "waitsForPrinter">> | undefined {
+  if (job.state !== "processing" || job.printer === undefined) return undefined;
+  const condition = printers.condition(job.printer);
+  const progress = awaitsTurn(job) ? undefined : progressOf?.(job.id);
+  const isExplained = progress?.state === "stopped" || progress?.reasons?.length;
+  const delay = condition.state === "stopped" && !isExplained ? condition : progress;
+  const sentence = delay && delaySentence(language, delay);
+  if (sentence === undefined) return undefined;
+  const isStopped = delay?.state === "stopped" || condition.state === "stopped";
+  return {
+    sentence,
+    ...(isStopped ? { state: "processing-stopped" } : {}),
+    ...(!isStopped || isPrinterWorking(delay?.reasons ?? []) ? { waitsForPrinter: true } : {}),
+  };
 }
 
 /**

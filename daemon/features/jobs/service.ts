@@ -18,6 +18,7 @@ import type { Reprints } from "#printing/jobs/reprints.ts";
 import type { SmallWindows } from "#printing/jobs/small-windows.ts";
 import type { Stops } from "#printing/jobs/stop-printing.ts";
 import type { PendingJobDeletions } from "#printing/jobs/undoable-deletion.ts";
+import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { Pictures } from "#printing/spool/side-files.ts";
 import type { AwayBox } from "#words/away.ts";
 import type { Clouds } from "./clouds/clouds.ts";
@@ -46,6 +47,8 @@ export interface JobsService
     Pick<ScansService, "scans"> {
   /** Resolves once the price is reserved. Delivery and charging continue in the background. */
   readonly release: (request: IdempotentReleaseRequest) => Promise<ReservationAnswer | Refusal>;
+  /** Returns the latest progress of a job that this box is printing. */
+  readonly progressOf?: (job: JobId) => Progress | undefined;
   /** Stops jobs that are being printed. */
   readonly stops: Pick<Stops, "stop" | "isPrinting">;
   /** Returns the unreachable box that holds a job's document, or undefined if the document can be fetched. */

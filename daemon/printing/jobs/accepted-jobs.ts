@@ -10,7 +10,8 @@ import { approvedAt } from "#domain/limits/print-approval.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isPool } from "#domain/printers/pool.ts";
 import { isPaused, type Queue } from "#domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { listCauses } from "#domain/printers/state-reasons.ts";
+import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -24,6 +25,7 @@ import { DocumentOrder } from "./document-order.ts";
 import { DuplicateDetector } from "./duplicate-detection.ts";
 import {
   findOptionalQuestion,
+  findPoolQuestion,
   findUntoldQuestion,
   type QuestionDeps,
   waitForAnswer,
@@ -430,13 +432,15 @@ export class Arrivals {
       ? this.#deps.accounting.query({ name: "job", id: running.job.id })
       : undefined;
     if (!job || !mayAutoPrint(this.#deps, job) || this.#stopped) return;
-    if (settled?.reasons?.includes("watermark-failed") && !running.job.unsent)
-      await this.#notifyOwner(job, refuse("watermark-unavailable"));
-    const avoid = [...tried, running.reservation.printer];
-    if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, avoid);
+    const { printer } = running.reservation;
+    const avoid = [...tried, printer];
+    if (this.#hasReachablePrinter(job, avoid)) return this.#autoRelease(job, avoid);
+    const causes = listCauses(settled?.reasons);
     // Mark the job as stalled only if the printer caused the failure. A stalled job holds up the documents
     // after it, and a document that cannot be converted must not do that.
-    else if (settled?.reasons?.some((reason) => reason.startsWith("printer-"))) this.#stalled.add(job.id);
+    if (causes.some((cause) => cause.startsWith("printer-"))) this.#stalled.add(job.id);
+    const untold = findPoolQuestion(this.#deps, job, printer, causes);
+    if (untold) await this.#notifyOwner(job, untold);
   }
 
   /**

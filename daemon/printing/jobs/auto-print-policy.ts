@@ -5,6 +5,8 @@ import type { JobId } from "#domain/ids.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import { isInHoldPeriod } from "#domain/jobs/hold-until.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { causesOfQuestion } from "#domain/jobs/job-question.ts";
+import { isLastingRefusal } from "#domain/jobs/print-end.ts";
 import { approvedAt } from "#domain/limits/print-approval.ts";
 import type { QueueMode } from "#domain/printers/printing.ts";
 import { type Clock, localHourAndWeekday } from "#runtime/clock.ts";
@@ -31,7 +33,10 @@ export const resumeWithinMs = 10 * 60_000;
  * only a person can resend it.
  */
 export const mayAutoPrint = (deps: AutoPrintDeps, job: Job): boolean =>
-  isMeantToPrint(deps, job) && !isHeldAsDuplicate(deps, job) && job.question?.refused !== "activity-needed";
+  isMeantToPrint(deps, job) &&
+  !isHeldAsDuplicate(deps, job) &&
+  job.question?.refused !== "activity-needed" &&
+  !isLastingRefusal(causesOfQuestion(job.question));
 
 export const isHeldAsDuplicate = (deps: AutoPrintDeps, job: Job): boolean =>
   isSentTwice(job) && modeOf(deps, job) === "direct";

@@ -1,8 +1,15 @@
 // Finds the questions that no refused release raises, and waits for the answer to a suggestion.
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { hasStrength, isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
-import { answerDeadlineOf, suggestionWaitMs } from "#domain/jobs/job-question.ts";
+import {
+  answerDeadlineOf,
+  causesOfQuestion,
+  suggestionWaitMs,
+  toUnprintedQuestion,
+} from "#domain/jobs/job-question.ts";
+import { isLastingRefusal } from "#domain/jobs/print-end.ts";
 import { approvedAt } from "#domain/limits/print-approval.ts";
+import { isPool } from "#domain/printers/pool.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import {
@@ -40,7 +47,28 @@ export function findUntoldQuestion(deps: QuestionDeps, job: Job, isUnderWay = fa
   if (!isNewlyGivenUp(deps, job, isUnderWay)) return undefined;
   const [only, another] = accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
   const off = only && !another && !deps.answers(only) && accounting.query({ name: "printer", printer: only });
+  const causes = causesOfQuestion(job.question);
+  if (causes.some((cause) => cause !== "printer-unreachable"))
+    return toUnprintedQuestion({
+      printer: String(job.question?.with?.["printer"]),
+      causes,
+      resentBy: "owner",
+    });
   return refuse("job-waited-too-long", off ? { name: displayName(off) } : undefined);
+}
+
+/** Returns why a job waits after the last printer of its pool has failed it. Other queues tell as they settle. */
+export function findPoolQuestion(
+  { accounting }: QuestionDeps,
+  job: Job,
+  printer: PrinterName,
+  causes: readonly string[],
+): Refusal | undefined {
+  const queue = accounting.query({ name: "queue", queue: job.queue });
+  const record = accounting.query({ name: "printer", printer });
+  if (!queue || !isPool(queue) || !record || causes.length === 0) return undefined;
+  const resentBy = isLastingRefusal(causes) ? "owner" : "box";
+  return toUnprintedQuestion({ printer: displayName(record), causes, resentBy });
 }
 
 function isNewlyGivenUp(deps: QuestionDeps, job: Job, isUnderWay: boolean): boolean {

@@ -151,6 +151,14 @@ export class Releases {
     return running?.job.id === job ? running : undefined;
   }
 
+  /** Returns the latest progress of a job that this box is printing. */
+  progressOf(job: JobId): Progress | undefined {
+    let latest: Progress | undefined;
+    const unfollow = this.running(job)?.follow((progress) => (latest = progress));
+    unfollow?.();
+    return latest;
+  }
+
   /**
    * Says whether this process is releasing, printing or charging the job now. Credit reserved for any other
    * job is left to crash recovery.

@@ -1,5 +1,6 @@
 // Monitors this box's printers: opens the driver for each, polls them regularly, and keeps their last known
 // state.
+
 import type { Accounting } from "#accounting.ts";
 import { isSamePrinterHost } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
@@ -14,6 +15,7 @@ import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { asAnnounced } from "#domain/printers/printer-habits.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
 import { deviceOf, type Printer, type PrinterLogin, type SnmpReader } from "#domain/printers/printing.ts";
+import { isPrinterWorking } from "#domain/printers/state-reasons.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { authorityOf } from "#ipp-protocol/client.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
@@ -347,6 +349,8 @@ export class PrinterMonitor {
    */
   recordProgress(name: PrinterName, progress: Progress | undefined): void {
     if (progress === undefined) void this.pollNow(name);
+    // A printer that is busy, or holds one job back, has not stopped.
+    else if (isPrinterWorking(progress.reasons ?? [])) return;
     else if (progress.state === "stopped")
       this.#setCondition({ name, state: "stopped", reasons: progress.reasons ?? [] });
     else if (progress.state !== "waiting") this.#setCondition({ name, state: "processing", reasons: [] });

@@ -5,6 +5,7 @@ import { unreachable } from "#domain/bug.ts";
 import { say } from "#words/index.ts";
 import { activityLabel } from "#words/money/purses.ts";
 import { insertSentence } from "#words/printing/photocopy-sentences.ts";
+import { delaySentence } from "#words/printing/progress.ts";
 import { restOfferSentences, restWarnings } from "#words/printing/rest.ts";
 import { effectSentences } from "#words/printing/rule-effect.ts";
 import type { EndedView, Header, Screen, ScreenOf } from "../screen.ts";
@@ -13,7 +14,7 @@ import {
   chargedText,
   countUnknownResults,
   dots,
-  failureReasonText,
+  endCausesText,
   isResultUnknown,
   knownRefund,
   messageText,
@@ -21,7 +22,6 @@ import {
   priceText,
   printerText,
   problemText,
-  reasonsText,
   reviewText,
   titleText,
   usableText,
@@ -305,14 +305,11 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
       : wrapToCells(say(language, "screen.releasing.pages", { out: impressions, n: expected }), textColumns);
   const state = (): string => {
     if (screen.stopping) return say(language, "screen.releasing.stopping");
-    if (screen.state === "stopped")
-      return say(language, "screen.stopped", { reasons: reasonsText(viewer, screen.reasons) });
-    if (screen.progress === "printing") return "";
-    if (screen.progress !== "waiting") return say(language, "screen.releasing.sending");
-    const many = screen.ahead !== undefined && screen.ahead > 1;
-    return many
-      ? say(language, "screen.releasing.ahead", { n: screen.ahead ?? 0 })
-      : say(language, "screen.releasing.waiting");
+    const progress = screen.state === "stopped" ? "stopped" : screen.progress;
+    if (progress === "printing") return "";
+    return (
+      delaySentence(language, { ...screen, state: progress }) ?? say(language, "screen.releasing.sending")
+    );
   };
   return [
     ...wrapToCells(
@@ -327,12 +324,6 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer
     ...(state() === "" ? [] : wrapToCells(state(), textColumns)),
     ...(screen.state === "stopped"
       ? wrapToCells(say(language, screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint"), textColumns)
-      : []),
-    ...(screen.progress === "waiting" && screen.reasons.length > 0 && !screen.stopping
-      ? wrapToCells(
-          say(language, "screen.releasing.standstill", { reasons: reasonsText(viewer, screen.reasons) }),
-          textColumns,
-        )
       : []),
   ];
 }
@@ -384,13 +375,11 @@ function endedLines(ended: EndedView, viewer: Viewer): string[] {
     : isResultUnknown(ended)
       ? say(language, "screen.result.unsure")
       : say(language, "screen.result.partly", { out: ended.impressions ?? 0, n: ended.expected });
-  const review = ended.waits
-    ? failureReasonText(viewer, ended.printer, ended.reasons)
-    : reviewText(viewer, ended.review);
+  const details = [endCausesText(viewer, ended), reviewText(viewer, ended.review)].filter(Boolean);
   const rest = `  ${outcomeText}  ${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
   return [
     `  ${alignLeft(title, textColumns - 2 - cellWidth(rest))}${rest}`,
-    ...(review === "" ? [] : wrapToCells(review, textColumns - 4).map((line) => `    ${line}`)),
+    ...details.flatMap((text) => wrapToCells(text, textColumns - 4)).map((line) => `    ${line}`),
     ...restOfferSentences(viewer, ended.rest)
       .flatMap((sentence) => wrapToCells(sanitizeText(sentence), textColumns - 4))
       .map((line) => `    ${line}`),

@@ -1,11 +1,13 @@
 // Draws the progress and the result of printing on a display of two lines.
+
 import { say } from "#words/index.ts";
+import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
 import { restOfferSentences } from "#words/printing/rest.ts";
 import type { EndedView, ScreenOf } from "../screen.ts";
 import {
   chargedText,
   countUnknownResults,
-  failureReasonText,
+  endCausesText,
   isResultUnknown,
   knownRefund,
   problemText,
@@ -30,15 +32,11 @@ export function printingPages(screen: ScreenOf<"releasing" | "stopped">, viewer:
   const count = out === undefined ? undefined : say(language, "pad.releasing.pages", { out, n });
   if (screen.stopping) return [[first, say(language, "pad.releasing.stopping")]];
   if (screen.state === "stopped") {
+    const heading = say(language, isPrinterWorking(screen.reasons) ? "pad.delayed" : "pad.stopped");
     return [
-      [
-        say(language, "pad.stopped"),
-        say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave"),
-      ],
+      [heading, say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave")],
       ...sentencePages(reasonsText(viewer, screen.reasons)),
-      ...(screen.resumable
-        ? [[say(language, "pad.stopped"), say(language, "pad.stopped.finish")] as const]
-        : []),
+      ...(screen.resumable ? [[heading, say(language, "pad.stopped.finish")] as const] : []),
       ...(screen.keeps ? sentencePages(say(language, "pad.stopped.keeps")) : []),
       ...(count === undefined ? [] : [[first, count] as const]),
     ];
@@ -55,9 +53,7 @@ export function printingPages(screen: ScreenOf<"releasing" | "stopped">, viewer:
     ],
     ...(reasons.length === 0
       ? []
-      : sentencePages(
-          say(language, "screen.releasing.standstill", { reasons: reasonsText(viewer, reasons) }),
-        )),
+      : sentencePages(delaySentence(language, { state: "waiting", reasons, ahead }) ?? "")),
   ];
 }
 
@@ -107,18 +103,18 @@ function endedPages(ended: EndedView, viewer: Viewer): TwoLines[] {
   const title = titleText(viewer, ended.title);
   if (ended.problem)
     return [[title, say(language, "pad.result.kept")], ...sentencePages(problemText(viewer, ended.problem))];
-  if (ended.waits) {
-    const reasonText = failureReasonText(viewer, ended.printer, ended.reasons);
-    return [
-      [title, say(language, "pad.result.kept")],
-      ...(reasonText === "" ? [] : sentencePages(reasonText)),
-    ];
-  }
+  const causes = endCausesText(viewer, ended);
+  const causePages = causes === "" ? [] : sentencePages(causes);
+  if (ended.waits) return [[title, say(language, "pad.result.kept")], ...causePages];
   if (isResultUnknown(ended))
-    return [[title, say(language, "pad.result.unsure")], ...sentencePages(reviewText(viewer, ended.review))];
+    return [
+      [title, say(language, "pad.result.unsure")],
+      ...causePages,
+      ...sentencePages(reviewText(viewer, ended.review)),
+    ];
   const short = (ended.impressions ?? 0) < ended.expected;
   return [
-    ...(short
+    ...(short || causes !== ""
       ? [
           [
             title,
@@ -126,6 +122,7 @@ function endedPages(ended: EndedView, viewer: Viewer): TwoLines[] {
           ] as const,
         ]
       : []),
+    ...causePages,
     ...(ended.review === undefined ? [] : sentencePages(reviewText(viewer, ended.review))),
   ];
 }

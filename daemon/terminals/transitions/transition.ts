@@ -1,7 +1,9 @@
 // One step of a terminal's state machine: collects and numbers its effects, and signs users in and out. Pure.
 import type { JobId } from "#domain/ids.ts";
 import { canceledByUserReason } from "#domain/jobs/charges/page-count-evidence.ts";
+import { joinCauses } from "#domain/jobs/print-end.ts";
 import type { Money } from "#domain/money/money.ts";
+import { listCauses } from "#domain/printers/state-reasons.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { ConfirmedJob } from "../confirmed-job.ts";
 import { listPriceQueries, newUserSession, type Person, type UserSession } from "../job-selection.ts";
@@ -48,7 +50,9 @@ export const hasFailed = (outcome: RunJobOutcome): boolean =>
 
 export function toTellEffect({ person }: PrintRun, outcome: RunJobOutcome): Effect {
   const problem = "problem" in outcome ? outcome.problem : undefined;
-  const refusal = isRefusal(problem) ? problem : refuse("job-waited-too-long");
+  const causes = "settled" in outcome ? listCauses(outcome.settled.reasons) : [];
+  const facts = causes.length > 0 ? { causes: joinCauses(causes) } : undefined;
+  const refusal = isRefusal(problem) ? problem : refuse("job-waited-too-long", facts);
   return { name: "tell", job: outcome.order.job, refusal, person };
 }
 

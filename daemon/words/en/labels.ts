@@ -45,6 +45,7 @@ export const labels = {
   "job.checking": "checking",
   "job.printing": "printing",
   "job.printing-at": "printing at {printer}",
+  "job.waiting-for": "waiting for {printer}",
   "job.stopped-at": "{printer} has stopped",
   "job.stop": "Stop printing",
   "job.stop.hint": "[[Only the pages that came out are charged.]]",

@@ -47,6 +47,7 @@ export const labels: Translation<typeof english> = {
   "job.checking": "en cours d'analyse",
   "job.printing": "en cours d'impression",
   "job.printing-at": "en cours à {printer}",
+  "job.waiting-for": "en attente de {printer}",
   "job.stopped-at": "{printer} est arrêtée",
   "job.stop": "Arrêter l'impression",
   "job.stop.hint": "[[Seules les pages sorties sont débitées.]]",

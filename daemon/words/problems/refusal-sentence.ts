@@ -2,6 +2,7 @@
 import { type Money, money } from "#domain/money/money.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { formatBytes, formatCount, formatDate, formatIsoDay, formatMoney, formatTime } from "../format.ts";
+import { unprintedSentence } from "../printing/print-end.ts";
 import { joinConditions } from "../printing/rule-conditions.ts";
 import { effectText } from "../printing/rule-effect.ts";
 import { sizeText } from "../printing/size-change.ts";
@@ -19,6 +20,8 @@ export function refusalSentence(
   currency: string,
   zone?: string,
 ): string {
+  const unprinted = unprintedSentence(language, refusal);
+  if (unprinted !== undefined) return unprinted;
   const facts = toFacts(refusal);
   // A failed connection has the same sentences in every refusal, unless the refusal carries them as its remedy.
   const connection = explainConnectionLine(language, String(facts["told"]));

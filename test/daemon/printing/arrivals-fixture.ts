@@ -9,6 +9,7 @@ import type { Job } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { Arrivals } from "#printing/jobs/accepted-jobs.ts";
+import { Pools } from "#printing/jobs/pool-release.ts";
 import { Releases } from "#printing/jobs/release.ts";
 import { Fault } from "#runtime/faults.ts";
 import { fakeBox } from "#test/fakes/api/api-box.ts";
@@ -35,7 +36,10 @@ export const onePagePrinted: Evidence = {
   sent: true,
 };
 export const unreadable: Refusal = { refused: "document-unreadable" };
-export const printerOffFault = new Fault("printer-failed", "no answer", { retry: "later" });
+export const printerOffFault = new Fault("printer-failed", "no answer", {
+  retry: "later",
+  trouble: "printer-unreachable",
+});
 
 /**
  * Creates the fixture. `deliveries` lists the results of successive attempts to send a job to the printer;
@@ -84,6 +88,11 @@ export function createArrivalsFixture(
     log: discardingLog,
     box,
   });
+  const pools = new Pools({
+    accounting,
+    releases,
+    monitor: { condition: (name) => ({ name, state: "idle", reasons: [] }), pollNow: async () => undefined },
+  });
   let looks = 0;
   const begin = (): Arrivals =>
     new Arrivals({
@@ -95,6 +104,7 @@ export function createArrivalsFixture(
         return found;
       },
       releases,
+      pools,
       answers: () => printer.answers,
       recorded: () => undefined,
       clock,

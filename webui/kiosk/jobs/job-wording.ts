@@ -1,16 +1,18 @@
 // Text for the kiosk screens that show documents: page counts, prices, warnings and refusals.
+
 import { useMemo } from "react";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { messageSentence } from "#words/messages.ts";
 import { refusedPriceKey } from "#words/money/missing-price.ts";
 import { offerSentences, priceOrOfferedText, sumOffered } from "#words/money/offered-pages.ts";
+import { endCausesSentence } from "#words/printing/print-end.ts";
 import { restSentences } from "#words/printing/rest.ts";
 import { differenceSentences } from "#words/printing/size-change.ts";
 import { faultSentence } from "#words/problems/faults.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reviewSentence } from "#words/reasons.ts";
 import type { EndedJob, ListRow, Problem, ScreenOf } from "../screens.ts";
-import { buildWording, sanitizeText, translateReasons, type Wording } from "../wording.ts";
+import { buildWording, sanitizeText, type Wording } from "../wording.ts";
 
 export interface JobWording extends Wording {
   readonly problem: (problem: Problem) => string;
@@ -25,6 +27,8 @@ export interface JobWording extends Wording {
   readonly price: (row: ListRow) => string;
   /** Says what a quota offers of these documents together. */
   readonly offer: (...rows: readonly ListRow[]) => readonly string[];
+  /** Says why a job did not come out whole or as asked. Empty if there is nothing to say. */
+  readonly causes: (ended: EndedJob) => string;
   readonly review: (ended: EndedJob) => string;
 }
 
@@ -128,12 +132,7 @@ function buildJobWording(words: Words): JobWording {
                     : "screen.pricing",
               )
             : priceOrOfferedText(words, { price, offer }),
-    review: ({ waits, printer, reasons = [], review }) => {
-      if (!waits) return review === undefined ? "" : (reviewSentence(language, review) ?? "");
-      const reasonTexts = [...new Set(translateReasons(language, reasons))];
-      return reasonTexts.length === 0
-        ? ""
-        : say("screen.result.why", { printer: words.printerName(printer), reasons: reasonTexts.join(", ") });
-    },
+    causes: ({ printer, reasons }) => endCausesSentence(language, words.printerName(printer), reasons),
+    review: ({ review }) => (review === undefined ? "" : (reviewSentence(language, review) ?? "")),
   };
 }

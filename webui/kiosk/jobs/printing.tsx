@@ -1,6 +1,8 @@
 // Screens shown while a job prints and when the printer stops.
+
 import { IconPlayerStop, IconReceiptRefund } from "@tabler/icons-react";
 import { useContext, useState } from "react";
+import { delaySentence, isPrinterWorking } from "#words/printing/progress.ts";
 import { Heading, KeyButton } from "../controls.tsx";
 import { HasKeypadContext, usePress } from "../input/keys.ts";
 import css from "../kiosk.module.css";
@@ -20,6 +22,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
   const { say, count } = useWording();
   const press = usePress();
   const { expected, impressions, stopping } = screen;
+  const isDelayed = screen.progress === "waiting" && screen.reasons.length > 0;
   // Some printers report no progress, and "page 1" would then mislead.
   const progress =
     impressions === undefined
@@ -33,7 +36,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
       <div className={tiles.beside}>
         <PrinterPicture />
         <div className={parts.output}>
-          <Heading>{stopping ? say("kiosk.stopping") : progress}</Heading>
+          <Heading>{stopping ? say("kiosk.stopping") : isDelayed ? say("kiosk.delayed") : progress}</Heading>
           <CurrentDocument screen={screen} />
           <SheetProgress screen={screen} />
           <div className={parts.now}>
@@ -80,7 +83,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
       <div className={tiles.beside} data-trouble>
         <PrinterPicture isJammed={screen.reasons.some((reason) => reason.includes("jam"))} />
         <div>
-          <Heading>{say("kiosk.stopped")}</Heading>
+          <Heading>{say(isPrinterWorking(screen.reasons) ? "kiosk.delayed" : "kiosk.stopped")}</Heading>
           <p className={parts.clamped} role="status">
             {say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}{" "}
             {impressions !== undefined &&
@@ -191,24 +194,18 @@ function SheetProgress({ screen: { expected, impressions = 0 } }: { readonly scr
 }
 
 function ProgressStatus({ screen }: { readonly screen: PrintingState }) {
-  const wording = useWording();
-  const { progress, stopping, reasons } = screen;
-  const isStalled = progress === "waiting" && reasons.length > 0 && !stopping;
   return (
     <p className={css.text} role="status">
-      {isStalled
-        ? wording.say("screen.releasing.standstill", { reasons: wording.reasons(reasons) })
-        : describeProgress(screen, wording)}
+      {describeProgress(screen, useWording())}
     </p>
   );
 }
 
 function describeProgress(
-  { stopping, progress, ahead = 0 }: ScreenOf<"releasing">,
-  { say }: Wording,
+  { stopping, progress, reasons, ahead }: PrintingState,
+  { say, language }: Wording,
 ): string {
   if (stopping) return say("screen.releasing.stopping");
   if (progress === "printing") return say("kiosk.help.printing.1");
-  if (progress !== "waiting") return say("screen.releasing.sending");
-  return ahead > 1 ? say("screen.releasing.ahead", { n: ahead }) : say("screen.releasing.waiting");
+  return delaySentence(language, { state: progress, reasons, ahead }) ?? say("screen.releasing.sending");
 }

@@ -18,10 +18,12 @@ type ResultState = ScreenOf<"result">;
 const isComplete = ({ problem, waits, impressions = 0, expected }: EndedJob): boolean =>
   !problem && !waits && impressions >= expected;
 
+const isAsAsked = (ended: EndedJob): boolean => isComplete(ended) && !ended.reasons?.length;
+
 export function ResultScreen({ screen }: { readonly screen: ResultState }) {
   const { say } = useWording();
   const { waiting, copier, sealed, ended, seconds } = screen;
-  const isPlain = ended.every(isComplete) && !sealed;
+  const isPlain = ended.every(isAsAsked) && !sealed;
   return (
     <div className={tiles.body}>
       {isPlain ? (
@@ -84,16 +86,18 @@ function ResultSummary({ screen }: { readonly screen: ResultState }) {
   // Count a refund only for pages that are known not to have printed. A job that went back to waiting was
   // never charged, so it has no refund.
   const refunded = ended.reduce(
-    (sum, each) => sum + (each.waits || isOutcomeUnknown(each) ? 0 : (each.refunded ?? 0)),
+    (sum, each) =>
+      sum + (each.waits || isOutcomeUnknown(each) || isComplete(each) ? 0 : (each.refunded ?? 0)),
     0,
   );
+  const completeKey = ended.every(isAsAsked) ? "kiosk.result" : "kiosk.result.otherwise";
   const printedNothing = impressions === 0 && charged === 0;
   return (
     <>
       <Heading>
         {printedNothing
           ? say(unknownCount > 0 ? "screen.result.unknown" : "screen.result.none", { n: unknownCount })
-          : say(ended.every(isComplete) ? "kiosk.result" : "kiosk.result.not")}
+          : say(ended.every(isComplete) ? completeKey : "kiosk.result.not")}
       </Heading>
       {!printedNothing && <PrintedPages screen={screen} className={css.figure} />}
       {refunded > 0 && (
@@ -105,7 +109,7 @@ function ResultSummary({ screen }: { readonly screen: ResultState }) {
 
 function ResultRow({ ended }: { readonly ended: EndedJob }) {
   const wording = useJobWording();
-  const { say, title, priceText, problem, review, count } = wording;
+  const { say, title, priceText, problem, causes, review, count } = wording;
   const { waits, impressions, expected, charged } = ended;
   const outcome = waits
     ? say(impressions === undefined ? "screen.result.kept" : "screen.result.waits")
@@ -114,7 +118,7 @@ function ResultRow({ ended }: { readonly ended: EndedJob }) {
       : say("screen.result.partly", { out: count(impressions ?? 0), n: expected });
   const details = ended.problem
     ? problem(ended.problem)
-    : [outcome, restOfferSentences(wording, ended.rest).join(" ") || review(ended)]
+    : [outcome, causes(ended), restOfferSentences(wording, ended.rest).join(" ") || review(ended)]
         .filter((text) => text !== "")
         .join(" · ");
   return (

@@ -210,6 +210,8 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
   const { impressions = 0, review, receipt, offered, purse, givenBack } = job;
   const copiesText = purse === "establishment" ? "rest.run-on" : "rest.beyond-budget";
   const restText = job.service ? copiesText : "rest.part";
+  const isWhole = job.state === "completed" && job.expected === undefined;
+  const reasonsKey = isWhole ? "portal.history.otherwise" : "portal.history.stopped";
   const stopReasons = describeStopReason(language, job);
   return (
     <>
@@ -223,7 +225,7 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
       {charges && purse && impressions > 0 && (
         <Text size="sm">{say("payer.note", { payer: purseLabel(language, purse) })}</Text>
       )}
-      {stopReasons !== "" && <Text size="sm">{say("portal.history.stopped", { reasons: stopReasons })}</Text>}
+      {stopReasons !== "" && <Text size="sm">{say(reasonsKey, { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}
       {(job.kept || (showsMoney && (receipt !== undefined || impressions > 0))) && (
         <Group gap="md" align="baseline">

@@ -138,7 +138,7 @@ export const unprintedTextKeyOf = ({ state, reason, unproven }: MyEndedJobView) 
         ? "job.stopped"
         : "job.not-printed";
 
-/** Says why a job stopped part-way. Returns "" if nothing was printed. */
+/** Says why a job stopped part-way, or which option its printer ignored. Returns "" if nothing was printed. */
 export const describeStopReason = (
   language: Words["language"],
   { reason, impressions = 0 }: MyEndedJobView,

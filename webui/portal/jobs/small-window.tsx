@@ -134,7 +134,11 @@ function LiveJob({ job }: { readonly job: MyJobView }) {
   return (
     <>
       <StatusBadge tone={sentence === undefined ? "waiting" : "needs"}>
-        {held ? say("message.waits.subject") : say("job.printing-at", { printer: printerName(printer) })}
+        {held
+          ? say("message.waits.subject")
+          : say(job.waitsForPrinter ? "job.waiting-for" : "job.printing-at", {
+              printer: printerName(printer),
+            })}
       </StatusBadge>
       <Summary
         job={job}

@@ -3,7 +3,7 @@ import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core
 import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
-import { useApiAction } from "#shared/actions.ts";
+import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { CheckboxField } from "#shared/forms/choices.tsx";
@@ -78,6 +78,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const { say } = useWords();
   const [isEditing, setEditing] = useState(false);
   const [showsMore, setShowsMore] = useState(false);
+  useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;
   const isLost = job.problem === "document-lost";
   const title = sanitizeName(job.title) || say("portal.untitled");
@@ -311,12 +312,14 @@ function useRelease(job: MyJobView, place: PrinterPlace | undefined) {
       body: { ...request, ...scannedCodeOf(request.printer) },
     }),
     {
-      toast: ({ impressions, reserved }, { printer }) =>
-        say("portal.printing", {
+      toast: ({ impressions, reserved }, { printer }) => ({
+        subject: job.id,
+        sentence: say("portal.printing", {
           n: impressions,
           printer: printerName(printer),
           price: priceOrOfferedText(words, { price: reserved, offer: place?.offer }),
         }),
+      }),
       refetch: "awaited",
       retries: false,
     },
@@ -460,14 +463,23 @@ function PrintingStatus({ job }: { readonly job: MyJobView }) {
     { toast: ({ sentence = "" }) => sentence },
   );
   const isStopped = job.state === "processing-stopped";
+  const statusKey = job.waitsForPrinter
+    ? "job.waiting-for"
+    : isStopped
+      ? "job.stopped-at"
+      : "job.printing-at";
   return (
     <Stack gap="sm">
-      <StatusBadge tone={isStopped ? "needs" : "ready"}>
+      <StatusBadge tone={isStopped ? "needs" : job.waitsForPrinter ? "waiting" : "ready"}>
         {job.printer === undefined
           ? say("job.printing")
-          : say(isStopped ? "job.stopped-at" : "job.printing-at", { printer: printerName(job.printer) })}
+          : say(statusKey, { printer: printerName(job.printer) })}
       </StatusBadge>
-      {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
+      {job.sentence !== undefined && (
+        <Text size="sm" role="status">
+          {job.sentence}
+        </Text>
+      )}
       {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
       <ProblemNotice error={stop.error} />
       <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>

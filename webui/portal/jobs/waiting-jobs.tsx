@@ -37,6 +37,9 @@ const ApprovalsLink = lazySection(() => import("./approvals.tsx").then((file) =>
 const StoppedOrders = lazySection(() => import("./stopped-orders.tsx").then((file) => file.StoppedOrders), 0);
 const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => file.SharedJobs), 0);
 
+/** A print's progress changes no record, so the box does not announce it. */
+const progressPollMs = 3_000;
+
 export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const pages = useJobPages();
@@ -44,7 +47,10 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
     query: pages.query,
     isAbortable: true,
     keepsPrevious: true,
-    refetchInterval: ({ state }) => state.data?.jobs.some(({ purses }) => purses) && refreshMs,
+    refetchInterval: ({ state: { data: list } }) =>
+      list?.jobs.some(({ held }) => !held)
+        ? progressPollMs
+        : list?.jobs.some(({ purses }) => purses) && refreshMs,
   });
   const dropProps = useFileDrop();
   const picker = useFilePicker(me);

@@ -113,6 +113,10 @@ export const jobView = z
       .exactOptional()
       .describe("Refusal code that says why the job cannot be printed as it is."),
     sentence: z.string().exactOptional(),
+    waitsForPrinter: z
+      .literal(true)
+      .exactOptional()
+      .describe("True while a released job waits for a printer that has not stopped. `sentence` says why."),
     endedAt: time.exactOptional(),
     charged: moneyOut.exactOptional(),
     watermark: z

@@ -61,6 +61,12 @@ export const messages: Translation<typeof english> = {
   "refused.job-waited-too-long": "Il n'a pas pu sortir à temps. Relancez-le s'il vous le faut encore.",
   "refused.job-waited-too-long.named":
     "{name} n'a pas répondu à temps. Relancez le document s'il vous le faut encore.",
+  "end.printer": "Imprimante",
+  "end.not-printed": "Rien n'est sorti de l'imprimante : {reasons}.[[ Rien n'a été débité.]]",
+  "end.not-printed.at": "Rien n'est sorti à {printer} : {reasons}.[[ Rien n'a été débité.]]",
+  "end.next.retry": "Il sera renvoyé automatiquement.",
+  "end.next.again": "Relancez-le, ou choisissez une autre imprimante.",
+  "end.next.elsewhere": "Choisissez une autre imprimante, ou demandez à l'accueil.",
   "window.offer": "Le prix à chaque impression",
   "window.offer.what": "Gardez une petite fenêtre ouverte. Elle affiche le prix et vous pose les questions.",
   "window.offer.free": "Suivre chaque impression",

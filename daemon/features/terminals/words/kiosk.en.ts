@@ -81,6 +81,7 @@ export const kiosk = {
   "kiosk.printing.stop": "Stop",
   "kiosk.stopping": "Stopping",
   "kiosk.stopped": "The printer has stopped",
+  "kiosk.delayed": "Not printing yet",
   "kiosk.stopped.why": "{printer}: {reasons}.",
   "kiosk.finish.at": "Finish at {printer}",
   "kiosk.finish.here": "Finish here",
@@ -98,6 +99,7 @@ export const kiosk = {
 
   "kiosk.result": "Done",
   "kiosk.result.not": "Not everything was printed",
+  "kiosk.result.otherwise": "Printed, but not as you asked",
   "kiosk.result.pages": { one: "{n} page printed", other: "{n} pages printed" },
   "kiosk.result.list": "My list",
 

@@ -84,6 +84,7 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.printing.stop": "Arrêter",
   "kiosk.stopping": "Arrêt en cours",
   "kiosk.stopped": "L'imprimante s'est arrêtée",
+  "kiosk.delayed": "L'impression attend",
   "kiosk.stopped.why": "{printer} : {reasons}.",
   "kiosk.finish.at": "Terminer à {printer}",
   "kiosk.finish.here": "Terminer ici",
@@ -101,6 +102,7 @@ export const kiosk: Translation<typeof english> = {
 
   "kiosk.result": "Terminé",
   "kiosk.result.not": "Tout n'a pas été imprimé",
+  "kiosk.result.otherwise": "Imprimé, mais pas comme demandé",
   "kiosk.result.pages": { one: "{n} page imprimée", other: "{n} pages imprimées" },
   "kiosk.result.list": "Ma liste",
 

@@ -86,6 +86,7 @@ export const terminal = {
   "screen.releasing.stopping": "Stopping the printer.[[ You only pay for the pages you got.]]",
   "screen.stopped": "The printer has stopped: {reasons}.",
   "screen.stopped.unsaid": "unknown reason",
+  "screen.delayed": "Waiting for the printer: {reasons}.",
   "screen.stopped.hint":
     "Printing continues as soon as the printer is ready.[[ If you leave, you only pay for the pages you got.]]",
   "screen.stopped.keeps":
@@ -221,6 +222,7 @@ export const terminal = {
   "pad.releasing.ahead": { one: "{n} before you", other: "{n} before you" },
   "pad.releasing.stopping": "stopping",
   "pad.stopped": "Printer stopped",
+  "pad.delayed": "Not printing yet",
   "pad.stopped.offer": "1wait 2[[refund|stop]]",
   "pad.stopped.leave": "*leave and stop",
   "pad.stopped.keeps": "The rest may print later[[, free]].",

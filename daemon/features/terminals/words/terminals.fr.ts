@@ -89,6 +89,7 @@ export const terminal: Translation<typeof english> = {
   "screen.releasing.stopping": "Arrêt de l'imprimante.[[ Vous ne payez que les pages sorties.]]",
   "screen.stopped": "L'imprimante s'est arrêtée : {reasons}.",
   "screen.stopped.unsaid": "cause inconnue",
+  "screen.delayed": "En attente de l'imprimante : {reasons}.",
   "screen.stopped.hint":
     "L'impression reprendra dès que l'imprimante sera prête.[[ Si vous partez, vous ne payez que les pages sorties.]]",
   "screen.stopped.keeps":
@@ -227,6 +228,7 @@ export const terminal: Translation<typeof english> = {
   "pad.releasing.ahead": { one: "{n} avant vous", other: "{n} avant vous" },
   "pad.releasing.stopping": "arrêt en cours",
   "pad.stopped": "Elle est arrêtée",
+  "pad.delayed": "Pas encore sorti",
   "pad.stopped.offer": "1attend 2arrêter",
   "pad.stopped.leave": "*quitter=arrêter",
   "pad.stopped.keeps": "Le reste peut sortir plus tard[[, gratuitement]].",

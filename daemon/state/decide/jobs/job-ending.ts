@@ -9,6 +9,7 @@ import { defaultDeletionReason, hasStrength, type Job } from "#domain/jobs/job.t
 import { isLatePages } from "#domain/jobs/job-parts.ts";
 import { countSides } from "#domain/jobs/options/output-order.ts";
 import { encodeSizeChanges, type SizeChange } from "#domain/jobs/paper/size-change.ts";
+import { findPrintEnd, isIgnoredOption, joinCauses } from "#domain/jobs/print-end.ts";
 import type { Attribution } from "#domain/limits/quota-usage.ts";
 import type { Actor, JobReport, JobRow, Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
@@ -239,8 +240,10 @@ function describeUnseenChanges({ by, lost, resized, missed }: Ending): Message["
 function notifyJobEnd(view: View, owner: User, ending: Ending): void {
   const { job, ended, by, reason, printed, attribution } = ending;
   const { id, title } = job;
+  const end = printed && findPrintEnd(printed);
+  const why = end?.causes.length ? { causes: joinCauses(end.causes) } : undefined;
   if (printed && printed.impressions > 0) {
-    const { impressions, charged: amount, expected = impressions } = printed;
+    const { impressions, charged: amount, refunded = money(0) } = printed;
     const printer = printed.printer && view.get(keys.printer(printed.printer));
     const at = printer ? { printer: displayName(printer) } : {};
     // If the job went to a printer pool and the box chose the printer, always notify the owner, who would
@@ -253,15 +256,18 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
     const late = isLatePages(id) ? { late: 1 } : undefined;
     const releaser = toReleaserFacts(view, owner, ending);
-    const facts =
-      loss || paidBy || late || releaser ? { facts: { ...loss, ...paidBy, ...late, ...releaser } } : {};
-    const isNews = wasChosen || wasSentAgain || loss || late || releaser?.["releasedBy"];
+    const hasIgnoredOption = end?.causes.some(isIgnoredOption);
+    const isNews = wasChosen || wasSentAgain || loss || late || releaser?.["releasedBy"] || hasIgnoredOption;
     const notify = isNews ? notifyUserAlways : notifyUser;
-    // A print that cost no money has no refund, but its owner must still learn that it stopped.
-    const refunded =
-      printed.refunded ?? ((paidBy || printed.restJob) && impressions < expected ? money(0) : undefined);
-    if (refunded === undefined)
-      notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...facts });
+    if (end?.outcome === "printed")
+      notify(view, owner, "printed", {
+        id: `${id} printed`,
+        title,
+        ...at,
+        impressions,
+        amount,
+        ...toFactsField({ ...loss, ...paidBy, ...late, ...releaser, ...why }),
+      });
     else
       notify(view, owner, "refunded", {
         id: stopMessageId(id),
@@ -270,14 +276,14 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
         impressions,
         amount,
         refunded,
-        ...toStoppedFacts(releaser ? { ...paidBy, ...releaser } : paidBy, printed),
+        ...toFactsField({ ...paidBy, ...releaser, ...toRestFact(printed), ...why }),
       });
-  } else if (printed?.restJob !== undefined) {
+  } else if (printed && (printed.restJob !== undefined || printed.evidence?.stoppedBy?.kind !== "user")) {
     notifyUserAlways(view, owner, "refunded", {
       id: stopMessageId(id),
       title,
       impressions: 0,
-      facts: { rest: 1 },
+      ...toFactsField({ ...toRestFact(printed), ...why }),
     });
   } else if (ended === "canceled" && reason === "retention") {
     const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
@@ -304,10 +310,11 @@ function toReleaserFacts(view: View, owner: User, { by, printed }: Ending): Mess
   return { releasedBy: releaser ? releaser.name || releaser.login : "" };
 }
 
-const toStoppedFacts = (
-  paidBy: Message["facts"],
-  { restJob }: Pick<JobRow, "restJob">,
-): Pick<Message, "facts"> => defined({ facts: restJob === undefined ? paidBy : { ...paidBy, rest: 1 } });
+const toRestFact = ({ restJob }: Pick<JobRow, "restJob">): Message["facts"] =>
+  restJob === undefined ? undefined : { rest: 1 };
+
+const toFactsField = (facts: NonNullable<Message["facts"]>): Pick<Message, "facts"> =>
+  Object.keys(facts).length > 0 ? { facts } : {};
 
 /** Number of impressions that an unprinted document would have had. */
 function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {

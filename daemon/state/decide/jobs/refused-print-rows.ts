@@ -9,7 +9,7 @@ import {
   rowId,
   type UserId,
 } from "#domain/ids.ts";
-import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import type { Refusal } from "#domain/refusal.ts";
@@ -59,16 +59,14 @@ export function withoutNames({ refused, with: facts }: Refusal): Refusal {
 /** The row already has the user's id, and any other text may stay in the ledger's hash chain forever. */
 const withoutName = (by: Actor): Actor => (by.kind === "user" ? { kind: "user", name: "" } : by);
 
-/** All of the box's automatic retries of the job share one row. */
 export function appendStop(
   view: View,
   job: Job,
   reservation: Reservation,
-  { evidence }: Pick<Settlement, "evidence">,
+  { reasons = [], stoppedBy }: Evidence,
 ): void {
   const { user } = job.sender;
-  if (user === undefined || (job.unsent && reservation.by.kind === "box")) return;
-  const { reasons = [], stoppedBy } = evidence;
+  if (user === undefined) return;
   view.append(`stop.${reservation.id}`, {
     kind: "attempt",
     by: withoutName(stoppedBy ?? reservation.by),

@@ -10,17 +10,19 @@ import {
   type Evidence,
   isLostWithBox,
 } from "#domain/jobs/charges/page-count-evidence.ts";
-import { type Reservation, type Resolution, userOfReservation } from "#domain/jobs/charges/reservation.ts";
+import { type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
 import { sidesOf } from "#domain/jobs/document.ts";
-import { awaitsTurn, hasStrength, type Job, waitingReasons } from "#domain/jobs/job.ts";
+import { awaitsTurn, type Job } from "#domain/jobs/job.ts";
 import { type RestView, toRestView } from "#domain/jobs/job-rest.ts";
 import { hasBlankBacks } from "#domain/jobs/options/blank-backs.ts";
+import { findPrintEnd, joinCauses } from "#domain/jobs/print-end.ts";
 import type { PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import { quotaUseOf } from "#domain/limits/quota-usage.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { countingOf } from "#domain/printers/printing.ts";
+import { listCauses } from "#domain/printers/state-reasons.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { savingsOfPart } from "#domain/reports/saving.ts";
 import { totalAmount } from "#domain/sum.ts";
@@ -29,13 +31,13 @@ import type { Stamp, View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done } from "../command-table.ts";
 import { bookCharge, type PaidPages } from "../money/charge.ts";
 import { freeHolds } from "../money/holds.ts";
-import { notifyRefusal } from "../reports/notifications.ts";
 import { recordOverrun } from "./driver-passthrough.ts";
 import { endJob, unitsOfJob } from "./job-ending.ts";
 import { holdRest } from "./job-rests.ts";
 import { chargePrintedOrder, endOrderOf, findPrintedOrder } from "./print-room-holds.ts";
 import { appendStop } from "./refused-print-rows.ts";
 import { openSecondPrint } from "./second-prints.ts";
+import { holdAgain } from "./unprinted-jobs.ts";
 import { appendPagesOfOrder, appendUnpaidCharge } from "./unreserved-prints.ts";
 
 export interface SettlementCommands {
@@ -62,7 +64,7 @@ export interface SettlementAnswer {
   readonly review?: string;
   /** True if nothing was printed, so the job is held again. */
   readonly heldAgain: boolean;
-  /** State-reason keywords for why nothing was printed. */
+  /** Keywords for why the job did not come out whole, or not as asked. */
   readonly reasons?: readonly string[];
   /** Present if the rest of the job waits to be finished. */
   readonly rest?: RestView;
@@ -156,7 +158,7 @@ function bookPrint(
   { reservation, settlement }: EndedReservation,
   order: PrintRoomOrder | undefined,
 ): SettlementAnswer {
-  const { evidence, impressions, impressionsColor, sheets, verified, none, stopped, review } = settlement;
+  const { evidence, impressions, impressionsColor, sheets, verified, none, review } = settlement;
   const job = jobOf(view, reservation);
   const attribution = reservation.attribution ?? order?.attribution ?? (job && unitsOfJob(view, job));
   const paid = order
@@ -171,10 +173,14 @@ function bookPrint(
   // Never retry a job that a user stopped. The user was told that the job is canceled, which must hold even
   // if the box dies before committing the cancellation.
   const mayRetry = !evidence.sent && !evidence.reasons?.includes(canceledByUserReason);
+  const { causes } = findPrintEnd({ ...settlement, expected: reservation.quote.impressions });
+  const reasons = listRecordedReasons(settlement, causes);
   const rest = job && holdRest(view, job, reservation, settlement);
   if (job && none) {
-    if (!awaitsTurn(job)) appendStop(view, job, reservation, settlement);
-    holdAgain(view, job, reservation, { how: "settled", again: mayRetry });
+    const { unsent } = holdAgain(view, job, reservation, { how: "settled", mayRetry, evidence });
+    // All of the box's automatic retries of the job share one row.
+    const isRepeat = job.unsent && unsent && reservation.by.kind === "box";
+    if (!awaitsTurn(job) && !isRepeat) appendStop(view, job, reservation, { ...evidence, reasons });
   } else if (job) {
     // An order that was placed while a cut-off box printed the job has lost its document.
     if (job.order !== order?.id) endOrderOf(view, job);
@@ -186,7 +192,7 @@ function bookPrint(
       ...defined({ lost: reservation.quote.lost, resized: reservation.quote.resized, attribution }),
       ...defined({ missed: reservation.quote.missed }),
       savings: savingsOfPart(reservation.quote.savings ?? {}, impressions, reservation.quote.impressions),
-      ...(stopped && evidence.reasons?.length ? { reason: evidence.reasons.join(", ") } : {}),
+      ...(reasons.length > 0 ? { reason: joinCauses(reasons) } : {}),
       printed: {
         printer: reservation.printer,
         impressions,
@@ -212,10 +218,23 @@ function bookPrint(
     verified,
     heldAgain: none,
     ...(settlement.offered ? { offered: true } : {}),
-    ...(none && evidence.reasons?.length ? { reasons: evidence.reasons } : {}),
+    ...toReasonsField(none ? reasons : causes),
     ...defined({ review, rest: rest && toRestView(rest) }),
   };
 }
+
+/** The ledger keeps all of a stop's keywords as the printer gave them, and the box's own where it gave no cause. */
+function listRecordedReasons(
+  { stopped, none, evidence }: Settlement,
+  causes: readonly string[],
+): readonly string[] {
+  if (!stopped) return causes;
+  const { reasons = [] } = evidence;
+  return none && listCauses(reasons).length === 0 ? [...reasons, ...causes] : reasons;
+}
+
+const toReasonsField = (reasons: readonly string[]): Pick<SettlementAnswer, "reasons"> =>
+  reasons.length > 0 ? { reasons } : {};
 
 /** Charges a release. If it has no job, not even as a second print, the charge tells of its pages. */
 function chargeRelease(view: View, reservation: Reservation, settlement: Settlement): PaidPages {
@@ -241,36 +260,6 @@ function withoutStopper(evidence: Evidence): Pick<JobRow, "evidence" | "stopper"
   return { evidence: { ...evidence, stoppedBy: { ...stoppedBy, name: "" } }, stopper: stoppedBy.name };
 }
 
-function holdAgain(
-  view: View,
-  job: Job,
-  { id, by, printer }: Reservation,
-  { how: resolution, again: mayRetry }: { how: Resolution; again: boolean },
-): void {
-  view.put(keys.resolve(id), resolution);
-  const { reservation: _done, printer: _at, unsent: _before, question, ...rest } = job;
-  const { user, strength } = job.sender;
-  // Whoever answers a job's question expects it to print as if they had not been asked.
-  const queue = mayRetry && by.kind === "user" && question ? view.get(keys.queue(job.queue)) : undefined;
-  const isAnswered = queue !== undefined && queue.mode !== "pull" && hasStrength(strength, "bound");
-  const isInQueue = isAnswered && queue.printers.includes(printer);
-  const unsent = (mayRetry && by.kind === "box") || isInQueue ? { unsent: true as const } : {};
-  view.put(keys.job(job.id), {
-    ...rest,
-    ...unsent,
-    // A suggestion stays, so that the retry counts it as declined.
-    ...(question && (!isAnswered || question.refused === "rule-suggests") ? { question } : {}),
-    state: "pending-held",
-    reasons: waitingReasons(job),
-    resolved: [...job.resolved, id],
-  });
-  // The box would retry at the printer that they turned down.
-  if (user && isAnswered && !isInQueue) {
-    const refusal = refuse("job-waited-too-long");
-    notifyRefusal({ name: "tell-refusal", by, user, job: job.id, title: job.title, refusal }, view);
-  }
-}
-
 /** The id is voided even if the reservation does not exist, so that a late request cannot make it. */
 function voidReservation(command: Command<"void">, view: View): Done | Refusal {
   const resolved = view.get(keys.resolve(command.reservation));
@@ -294,7 +283,7 @@ export function cancelReservation(view: View, reservation: Reservation, mayRetry
   freeHolds(view, reservation);
   view.delete(keys.reservation(reservation.id));
   const job = jobOf(view, reservation);
-  if (job) holdAgain(view, job, reservation, { how: "voided", again: mayRetry });
+  if (job) holdAgain(view, job, reservation, { how: "voided", mayRetry });
 }
 
 /** The outcome of stopping a job at its printer. */

@@ -1,8 +1,10 @@
 // Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
+
+import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import { hasStrength, type IdentityStrength, isHeld } from "#domain/jobs/job.ts";
 import { previousPartOf } from "#domain/jobs/job-parts.ts";
-import { asksForAnswer } from "#domain/jobs/job-question.ts";
+import { asksForAnswer, causesOfQuestion } from "#domain/jobs/job-question.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import {
@@ -151,29 +153,46 @@ export function notifyRefusal(command: Command<"tell-refusal">, view: View): Don
   if (user && job === undefined && hasStrength(strength, "bound"))
     appendRefusal(view, by, { user: id, refusal });
   if (job !== undefined && !recordQuestion(view, job, command)) return done;
-  const { refused: problem, with: facts } = refusal;
   const minute = Math.floor(view.at / repeatWindowMs);
-  const content = {
-    id: `${problem} ${minute} ${job ?? view.stamp.secrecy?.mark?.(title) ?? title.slice(0, 80)}`,
-    title,
-    problem,
-    ...(facts ? { facts } : {}),
-    ...(job ? { job } : {}),
-  };
-  if (!user || user.closed || view.get(keys.messages(id))?.some((message) => message.id === content.id))
-    return done;
-  // A job has one question at a time.
-  if (job) updateMessages(view, id, (message) => (message.job === job && message.problem ? [] : [message]));
-  const isAwaited = asksForAnswer(problem) || facts?.["confirmed"] !== undefined;
-  (isAwaited ? notifyUserAlways : notifyUser)(view, user, "refused", content);
+  const subject = job ?? view.stamp.secrecy?.mark?.(title) ?? title.slice(0, 80);
+  notifyOfQuestion(view, id, { id: `${refusal.refused} ${minute} ${subject}`, title, refusal, job });
   return done;
 }
+
+interface QuestionMessage {
+  readonly id: string;
+  readonly title: string;
+  readonly refusal: Refusal;
+  readonly job: JobId | undefined;
+}
+
+/** Tells a user why a document did not print, unless they have a message with this id. */
+export function notifyOfQuestion(
+  view: View,
+  owner: UserId,
+  { id, title, refusal, job }: QuestionMessage,
+): void {
+  const user = view.get(keys.user(owner));
+  if (!user || user.closed || view.get(keys.messages(owner))?.some((message) => message.id === id)) return;
+  // A job has one question at a time.
+  if (job) removeQuestionMessages(view, owner, job);
+  const { refused: problem, with: facts } = refusal;
+  const content = { id, title, problem, ...defined({ facts, job }) };
+  const isAwaited = asksForAnswer(problem) || facts?.["confirmed"] !== undefined;
+  (isAwaited ? notifyUserAlways : notifyUser)(view, user, "refused", content);
+}
+
+export const removeQuestionMessages = (view: View, user: UserId, job: JobId): void =>
+  updateMessages(view, user, (message) => (message.job === job && message.problem ? [] : [message]));
 
 /** Keeps a refusal with its job. Returns false if it is no news: the job has gone on, or the box repeats itself. */
 function recordQuestion(view: View, id: JobId, { user, refusal, by }: Command<"tell-refusal">): boolean {
   const job = view.get(keys.job(id));
   if (!job || !isHeld(job) || job.sender.user !== user) return false;
-  if (job.question?.refused === refusal.refused) return by.kind !== "box";
+  // A terminal repeats what the end of the release has told already.
+  const [hasCauses, hadCauses] = [refusal, job.question].map((each) => causesOfQuestion(each).length > 0);
+  if (hasCauses && hadCauses && by.kind !== "box") return false;
+  if (job.question?.refused === refusal.refused && (hadCauses || !hasCauses)) return by.kind !== "box";
   view.put(keys.job(id), { ...job, question: withoutNames(refusal) });
   return true;
 }

@@ -191,14 +191,22 @@ for (const isOpen of [false, true])
     assert.deepEqual([it.tried.length, findQuestion(it)], isOpen ? [0, "activity-needed"] : [1, undefined]);
   });
 
-test("a direct job whose printer stays off is given up after ten minutes, and its owner is told once", async () => {
+test("a direct job whose printer stays off is given up after ten minutes, and its owner is told each step once", async () => {
   const it = createArrivalsFixture("direct", [printerOffFault, onePagePrinted]);
   await it.act({ name: "choose-notice", by: operator, user: ann, event: "refused", notice: "none" });
   it.printer.answers = false;
   const arrivals = it.begin();
   arrivals.accepted(it.job);
   await it.live(arrivals, 9 * minute);
-  assert.deepEqual([findQuestion(it), listSentences(it)], ["pool-stopped", []]);
+  assert.deepEqual(
+    [findQuestion(it), listSentences(it)],
+    [
+      "pool-stopped",
+      [
+        "“letter” is waiting. Nothing came out at hall: it does not answer. Nothing was charged. It will be sent again automatically.",
+      ],
+    ],
+  );
   await it.live(arrivals, 2 * minute);
   it.printer.answers = true;
   await it.live(arrivals, minute);

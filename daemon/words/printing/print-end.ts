@@ -1,0 +1,31 @@
+// Says why nothing came out of a printer, or why a print is not what its owner asked for. Pure.
+import { isLastingRefusal, splitCauses } from "#domain/jobs/print-end.ts";
+import type { Refusal } from "#domain/refusal.ts";
+import { causesSentence } from "../reasons.ts";
+import { type Language, say } from "../say.ts";
+
+/** Gives the causes of a print's end as a sentence, or "" if there are none. `printer` is a display name. */
+export function endCausesSentence(
+  language: Language,
+  printer: string | undefined,
+  causes: readonly string[] | undefined,
+): string {
+  const reasons = causesSentence(language, causes);
+  if (reasons === "") return "";
+  return say(language, "screen.result.why", { printer: printer ?? say(language, "end.printer"), reasons });
+}
+
+/** Says that nothing came out, why, and what happens next. Undefined if the question is about something else. */
+export function unprintedSentence(language: Language, { refused, with: facts }: Refusal): string | undefined {
+  const causes = splitCauses(facts?.["causes"]);
+  const reasons = causesSentence(language, causes);
+  if (reasons === "") return undefined;
+  const printer = facts?.["printer"];
+  const outcome =
+    printer === undefined
+      ? say(language, "end.not-printed", { reasons })
+      : say(language, "end.not-printed.at", { printer, reasons });
+  if (facts?.["printRoom"]) return outcome;
+  if (refused === "pool-stopped") return `${outcome} ${say(language, "end.next.retry")}`;
+  return `${outcome} ${say(language, isLastingRefusal(causes) ? "end.next.elsewhere" : "end.next.again")}`;
+}
