@@ -90,11 +90,16 @@ function narrowOptions({ colorModes }: Capabilities, { habits = [] }: Experience
 }
 
 /** The operator's choice of a format holds above what the printer lists, and above what it has rejected. */
-function narrowFormats({ formats }: Capabilities, { habits, format }: Experience): Partial<Capabilities> {
+function narrowFormats(
+  { formats, askedAt }: Capabilities,
+  { habits, format }: Experience,
+): Partial<Capabilities> {
   if (format === undefined) {
     const avoids = listRejectedFormats(habits);
     return avoids.length > 0 ? { avoids } : {};
   }
+  // The formats of a printer that has never answered were only assumed.
+  if (askedAt === 0) return { formats: [format] };
   const others = formats.map((each) => each.toLowerCase()).filter((each) => each !== format.toLowerCase());
   return { avoids: others, ...(others.length === formats.length ? { formats: [...formats, format] } : {}) };
 }

@@ -42,6 +42,9 @@ export async function probeAddress(
   if (printers.length > 0) return { printers: [] };
   // Prefer the error of an address that answered, because it is more informative than "unreachable".
   const failure = answers.find(({ trouble }) => trouble !== "printer-unreachable")?.trouble;
+  const silent = answers.find(({ isSilent }) => isSilent);
+  if (silent && failure === undefined)
+    return { printers: [], sentence: say(language, "discovery.silent-port", { uri: silent.uri }) };
   const why = failure === undefined ? undefined : reasonSentence(language, failure);
   return {
     printers: [],

@@ -179,7 +179,11 @@ export class PrinterMonitor {
     const authority = authorityOf(this.addressOf(name));
     if (authority !== undefined) await this.#deps.trust.forget(authority);
     // Drop the cached driver, so that an SNMP agent that refused us is retried at once with the new settings.
-    if (this.#seen(name).snmp !== undefined) this.#devices.delete(name);
+    // A raw port that has ignored its first query is asked again too.
+    const isUnanswered =
+      this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities?.askedAt === 0;
+    const { snmp, state } = this.#seen(name);
+    if (snmp !== undefined || (isUnanswered && state !== "processing")) this.#devices.delete(name);
     return this.probe(name, wakeTimeoutMs);
   }
 

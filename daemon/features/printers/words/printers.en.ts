@@ -104,6 +104,7 @@ export const printer = {
   "ways-in.port": "port {port} ({protocol})",
   "mute.head": "Unknown options",
   "mute.hint": "Say what this printer can do, then print a test page.",
+  "mute.prints-pjl": "It prints lines that begin with @PJL",
   "mute.takes": "Accepted formats",
 
   "unexplained.head": "Pages printed without Quoin",

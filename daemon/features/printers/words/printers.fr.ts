@@ -111,6 +111,7 @@ export const printer: Translation<typeof english> = {
   "ways-in.port": "le port {port} ({protocol})",
   "mute.head": "Options inconnues",
   "mute.hint": "Indiquez ce que cette imprimante sait faire, puis imprimez une page de test.",
+  "mute.prints-pjl": "Elle imprime des lignes commençant par @PJL",
   "mute.takes": "Formats acceptés",
 
   "unexplained.head": "Pages imprimées sans Quoin",

@@ -11,6 +11,8 @@ export interface ProbedAddress {
   /** The capabilities of the printer at this URI; absent if none responded. */
   readonly printer?: Pick<Capabilities, "makeModel" | "color" | "duplex">;
   readonly trouble?: PrinterTrouble;
+  /** Set if something accepts connections on the raw port without saying what it is. */
+  readonly isSilent?: true;
 }
 
 export type ProbeDeps = Pick<DeviceDeps, "clock" | "guard">;
@@ -86,7 +88,7 @@ async function probeUri(uri: string, deps: ProbeDeps, isExplicit: boolean): Prom
     const { makeModel, color, duplex, askedAt } = await device.capabilities(
       deps.clock.timeout(probeTimeoutMs),
     );
-    if (askedAt === 0 && !isExplicit) return { uri, trouble: "printer-unreachable" };
+    if (askedAt === 0 && !isExplicit) return { uri, trouble: "printer-unreachable", isSilent: true };
     return { uri, printer: { makeModel, color, duplex } };
   } catch (error) {
     if (!isFault(error)) throw error;

@@ -4,19 +4,25 @@
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { formatOfPjlLanguage } from "./pjl/pjl-capabilities.ts";
 
-/** Says whether a query holds only a known language in `takes`, `color=yes`, `color=no` or `duplex=no`. */
+/** Says whether a query holds only a known language in `takes`, a colour, `duplex=no` or `pjl=no`. */
 export const isCapabilityQuery = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
     name === "takes"
       ? value === "RAW" || formatOfPjlLanguage(value) !== undefined
-      : ["color=yes", "color=no", "duplex=no"].includes(`${name}=${value}`),
+      : ["color=yes", "color=no", "duplex=no", "pjl=no"].includes(`${name}=${value}`),
   );
 
 /**
  * Says whether the URI marks a printer (`takes=RAW`) that is used only by raw queues. Such a printer must
  * receive nothing but the documents' own bytes, with no commands added.
  */
-export const takesRaw = (query: URLSearchParams | undefined): boolean => query?.get("takes") === "RAW";
+const takesRaw = (query: URLSearchParams | undefined): boolean => query?.get("takes") === "RAW";
+
+/** Says whether the URI marks a printer (`pjl=no`) that prints ordinary documents, but PJL commands as text. */
+export const lacksPjl = (query: URLSearchParams | undefined): boolean => query?.get("pjl") === "no";
+
+export const mustGetNoPjl = (query: URLSearchParams | undefined): boolean =>
+  takesRaw(query) || lacksPjl(query);
 
 /** Applies the query of a printer's URI to the default capabilities. */
 export function applyUriCapabilities(

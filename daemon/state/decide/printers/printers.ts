@@ -86,6 +86,8 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
   if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
   if (price !== defaultPrice && !view.get(keys.price(price))) return notFound("price", price);
+  // The previous release has no driver for such an address.
+  if (/[?&]pjl=/.test(command.uri) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const formerUri = before?.uri ?? command.uri;
   if (before?.snmp && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
     return refuseWithoutSecret("snmp.password");

@@ -65,6 +65,7 @@ export function CapabilityFields({ uri, change }: UriProps) {
   if (!URL.canParse(uri)) return null;
   const url = new URL(uri);
   const setParam = (name: string, value: string | undefined): void => change(withParam(uri, name, value));
+  const lacksPjl = url.searchParams.get("pjl") === "no";
   const renderCheckbox = (name: "color" | "duplex", label: string) => (
     <CheckboxField
       label={label}
@@ -84,9 +85,14 @@ export function CapabilityFields({ uri, change }: UriProps) {
         />
         <Group>
           {renderCheckbox("color", say("portal.in-color"))}
-          {/* LPD has no way to request two-sided printing. */}
-          {url.protocol === "socket:" && renderCheckbox("duplex", say("portal.two-sided"))}
+          {/* Without PJL, as over LPD, there is no way to request two-sided printing. */}
+          {url.protocol === "socket:" && !lacksPjl && renderCheckbox("duplex", say("portal.two-sided"))}
         </Group>
+        <CheckboxField
+          label={say("mute.prints-pjl")}
+          value={lacksPjl}
+          change={(isOn) => setParam("pjl", isOn ? "no" : undefined)}
+        />
       </Stack>
     </Fieldset>
   );

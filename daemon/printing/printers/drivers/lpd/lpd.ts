@@ -4,20 +4,18 @@
 
 import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { maxTicketCopies } from "#domain/jobs/document.ts";
-import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Capabilities, Feature } from "#domain/printers/printer-capabilities.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../driver-interface.ts";
-import { missingFeatures } from "../ipp/ipp-job-attributes.ts";
 import { jobTokenOf } from "../ipp/ipp-messages.ts";
-import type { PjlAbilities } from "../pjl/pjl-capabilities.ts";
 import { buildPjlEvidence } from "../pjl/pjl-evidence.ts";
 import { buildDocumentFrame, type DocumentFrame } from "../pjl/pjl-frame.ts";
 import { openSocket, type PrinterAddress } from "../raw/raw-connection.ts";
 import { RawJob } from "../raw/raw-job.ts";
-import { allInfoCategories, type PjlResponse, RawPrinterPort } from "../raw/raw-port.ts";
+import { type PjlResponse, RawPrinterPort } from "../raw/raw-port.ts";
 import { buildCounterHandle, recallRawJob } from "../raw/raw-recall.ts";
-import { applyUriCapabilities, takesRaw } from "../uri-capabilities.ts";
+import { applyUriCapabilities, mustGetNoPjl } from "../uri-capabilities.ts";
 import { LpdClient } from "./lpd-client.ts";
 import {
   buildControlFile,
@@ -47,13 +45,19 @@ interface LpdServer {
 export function createLpdPrinter(
   address: PrinterAddress,
   queue: string,
-  { clock, pjlPort = 9100, uriOptions }: { clock: Clock; pjlPort?: number; uriOptions?: URLSearchParams },
+  {
+    clock,
+    pjlPort = 9100,
+    uriOptions,
+    format,
+  }: { clock: Clock; pjlPort?: number; uriOptions?: URLSearchParams; format?: string },
 ): PrinterDevice {
   const line = new RawPrinterPort(
     (signal) => openSocket({ ...address, port: pjlPort }, clock, signal),
     clock,
+    { format },
   );
-  line.isMute = takesRaw(uriOptions);
+  line.isMute = mustGetNoPjl(uriOptions);
   const server = {
     address,
     queue,
@@ -63,11 +67,11 @@ export function createLpdPrinter(
   };
   return {
     async capabilities(signal) {
-      const [reported] = await Promise.all([queryPjl(server, signal), fetchQueueState(server, signal)]);
-      return reported?.capabilities ?? line.able?.capabilities ?? server.assumed;
+      await Promise.all([line.isWorthAsking && queryPjl(server, signal), fetchQueueState(server, signal)]);
+      return line.able?.capabilities ?? server.assumed;
     },
     status: (signal) => fetchQueueState(server, signal),
-    record: async (signal) => ({ pjl: (await queryPjl(server, signal))?.response }),
+    record: async (signal) => ({ pjl: await queryPjl(server, signal) }),
     print: (order, watcher) => print(server, order, watcher),
     recall: (reference, handle, watcher) => recallRawJob(line, reference, handle, watcher),
   };
@@ -90,18 +94,12 @@ const lpdDefaultCapabilities: Capabilities = {
  */
 const pjlTimeoutMs = 2_000;
 
-/** Queries the host's capabilities over PJL; undefined if it does not answer PJL. */
-async function queryPjl(
-  { line, clock }: LpdServer,
-  signal: AbortSignal,
-): Promise<(PjlAbilities & { readonly response: PjlResponse }) | undefined> {
+/** Queries the host's capabilities over PJL, and keeps them with its port. Returns what it answered. */
+async function queryPjl({ line, clock }: LpdServer, signal: AbortSignal): Promise<PjlResponse> {
   if (line.isMute) return undefined;
   try {
     const connection = await line.open(AbortSignal.any([signal, clock.timeout(pjlTimeoutMs)]));
-    const reported = await line
-      .readAbilities(connection, line.sendQuery(connection, ...allInfoCategories), pjlTimeoutMs, signal)
-      .finally(() => connection.finish());
-    return reported.response && reported;
+    return await line.inquire(connection, pjlTimeoutMs, signal);
   } catch (error) {
     if (!isFault(error, "printer-failed")) throw error;
     line.talks ??= false;
@@ -128,14 +126,17 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
   const token = jobTokenOf(order.reference);
   const job = new RawJob(line, token, watcher.progress);
   try {
-    // Skip the PJL query if the host never answered one and the job needs nothing beyond the default
-    // capabilities.
-    const canSkipPjl = line.talks === false && missingFeatures(order, server.assumed).length === 0;
-    const pjl = canSkipPjl || order.original?.raw ? undefined : await queryPjl(server, watcher.signal);
-    const lacks = missingFeatures(order, pjl?.capabilities ?? server.assumed);
+    // Skip the PJL query if the host never answered one and what is known of it is enough for the job.
+    const listLacks = (): readonly Feature[] =>
+      line.listLacks(order, line.able?.capabilities ?? server.assumed);
+    const canSkipPjl = order.original?.raw || (line.talks === false && listLacks().length === 0);
+    const response = canSkipPjl ? undefined : await queryPjl(server, watcher.signal);
+    // A printer that is too busy to answer still obeys the commands that it has listed before.
+    const pjl = order.original?.raw ? undefined : line.able;
+    const lacks = listLacks();
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-    if (pjl?.response) job.begin(pjl.response);
+    if (response) job.begin(response);
     line.firstCount ??= job.report.before;
     await client.send(receiveJobCommand(server.queue));
     await client.expectAck();

@@ -24,7 +24,7 @@ export interface PjlJobReport {
     readonly pages?: number;
     readonly reasons: readonly string[];
   };
-  /** How many of our queries the printer has answered. */
+  /** Rises whenever the printer answers one of our queries. */
   readonly answers: number;
 }
 
@@ -45,7 +45,8 @@ export function applyPjlMessage(report: PjlJobReport, message: PjlMessage, token
     case "echo":
       return { ...report, answers: report.answers + 1 };
     case "pagecount":
-      return { ...report, counter: message.pages };
+      // Not every printer echoes, and none tells its counter unasked.
+      return { ...report, counter: message.pages, answers: report.answers + 1 };
     case "page":
       // A printed page means that any earlier stop is over.
       return {

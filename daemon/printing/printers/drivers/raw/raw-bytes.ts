@@ -31,11 +31,13 @@ export async function printBytes(
   try {
     await watcher.started(buildCounterHandle(undefined));
     const send = async (): Promise<void> => {
+      await connection.checkNotTurnedAway();
       for await (const chunk of order.document()) {
         watcher.signal.throwIfAborted();
         sent.any = true;
         await connection.send(chunk);
       }
+      if (connection.state === "ended") await connection.checkNotTurnedAway();
       sent.all = true;
     };
     const finished = new AbortController();
@@ -68,15 +70,16 @@ async function reportUntil(
 }
 
 async function awaitClose(
-  { clock }: RawPrinterPort,
+  line: RawPrinterPort,
   connection: RawConnection,
   signal: AbortSignal,
 ): Promise<Evidence> {
   connection.finish(lingerMs);
-  const limit = AbortSignal.any([signal, clock.timeout(closeTimeoutMs)]);
+  const limit = AbortSignal.any([signal, line.clock.timeout(closeTimeoutMs)]);
   while (connection.state === "open" && !limit.aborted) {
     connection.takeMessages();
     await connection.waitForMessage(tickMs, limit);
   }
-  return { source: "quote", final: connection.state === "broken" ? "unknown" : "completed", sent: true };
+  const isLost = connection.state !== "open" && !line.hasEndedWell(connection);
+  return { source: "quote", final: isLost ? "unknown" : "completed", sent: true };
 }

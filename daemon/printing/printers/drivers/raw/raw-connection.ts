@@ -4,7 +4,7 @@ import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { defined } from "#domain/defined.ts";
 import type { Clock } from "#runtime/clock.ts";
-import { createUnreachableFault } from "#runtime/faults.ts";
+import { createUnreachableFault, type Fault, printerFault } from "#runtime/faults.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import { type PjlMessage, PjlReader } from "../pjl/pjl-messages.ts";
 
@@ -25,6 +25,8 @@ export const printerConnectTimeoutMs = 10_000;
 const maxReceivedBytes = 16 * 1024 * 1024;
 
 const defaultLingerMs = 5_000;
+/** A printer that turns a connection away does so at once, so this only allows for the network. */
+const turnAwayMs = 100;
 
 /** Connects to a printer by TCP, within a time limit and the guard's rules. Throws Fault printer-failed. */
 export async function openSocket(
@@ -55,6 +57,10 @@ export async function openSocket(
   }
 }
 
+/** Creates the Fault for a printer that accepts a connection and hangs up before it has got any document. */
+export const createTurnedAwayFault = (cause: unknown): Fault =>
+  printerFault("the printer hung up at once", "later", "printer-busy", cause);
+
 /** A TCP socket, or a stream that behaves like one. */
 export type PrinterStream = Duplex & { resetAndDestroy(): unknown };
 
@@ -75,6 +81,8 @@ export class RawConnection {
   receivedAt: number | undefined;
   /** `ended`: the printer closed the connection, or its side of it. `broken`: the connection failed. */
   state: "open" | "ended" | "broken" = "open";
+  /** The state in which the connection was when our side was closed; undefined while we can still send. */
+  stateAtHalfClose: RawConnection["state"] | undefined;
 
   constructor(socket: PrinterStream, clock: Clock) {
     this.#socket = socket;
@@ -113,6 +121,19 @@ export class RawConnection {
     this.takenAt = this.#clock.monotonic();
   }
 
+  /**
+   * Throws Fault printer-failed if the printer has hung up, as some do on a second sender. A printer that has
+   * only closed its own side still reads. The two differ in that the first resets the line at the next byte.
+   */
+  async checkNotTurnedAway(): Promise<void> {
+    const since = this.state === "open" ? this.openedAt : this.#clock.monotonic();
+    const leftMs = since + turnAwayMs - this.#clock.monotonic();
+    if (leftMs > 0) await this.#clock.sleep(leftMs);
+    await this.send("").catch((error: unknown) => {
+      throw createTurnedAwayFault(error);
+    });
+  }
+
   /** Returns the messages received since the last call. */
   takeMessages(): readonly PjlMessage[] {
     const messages = this.#messages;
@@ -129,12 +150,18 @@ export class RawConnection {
     this.#wake = () => undefined;
   }
 
+  /** Tells the printer that nothing more will come, and goes on listening. */
+  halfClose(): void {
+    this.stateAtHalfClose ??= this.state;
+    this.#socket.end();
+  }
+
   /**
    * Closes our side, letting buffered bytes arrive. The socket is destroyed after `lingerMs`, because some
    * printers never close theirs.
    */
   finish(lingerMs = defaultLingerMs): void {
-    this.#socket.end();
+    this.halfClose();
     this.#clock.after(lingerMs, () => this.#socket.destroy());
   }
 

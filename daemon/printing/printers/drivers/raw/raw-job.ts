@@ -1,5 +1,6 @@
 // Watches one job at a raw (port 9100) printer through its unsolicited PJL messages and, once the document is
-// sent, its page counter. Reconnects if the connection is lost.
+// sent, its page counter. Reconnects if the connection is lost. A printer that answers no question is asked
+// none: the job's end is then what it reports by itself, or the end of the connection.
 import { defined } from "#domain/defined.ts";
 import type { FinalState } from "#domain/jobs/charges/page-count-evidence.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -39,10 +40,12 @@ const lagMs = 5_000;
  */
 const cancelTimeoutMs = 30_000;
 /**
- * How long to wait for a printer without PJL to close the connection. Most do once they have read everything;
- * some never do.
+ * How long to wait, after its last byte, for a printer that answers no question to close the connection. Most
+ * do once they have read everything; some never do.
  */
 const lingerMs = 90_000;
+/** The limit of that wait for a printer that goes on sending without reporting any progress. */
+const maxLingerMs = 5 * 60_000;
 
 export class RawJob {
   readonly #line: RawPrinterPort;
@@ -64,6 +67,8 @@ export class RawJob {
    * commands.
    */
   original: PrintOrder["original"];
+  /** False if the printer told neither its state nor its counter before the job. */
+  isAskable = true;
   readonly #nested: NestedJobs;
 
   constructor(
@@ -86,6 +91,7 @@ export class RawJob {
       (report, message) => applyPjlMessage(report, message, this.token),
       emptyPjlReport,
     );
+    this.isAskable = counter !== undefined || messages.some(({ kind }) => kind === "status");
     this.report = {
       ...emptyPjlReport,
       ...(counter === undefined ? {} : { before: counter, counter }),
@@ -145,9 +151,8 @@ export class RawJob {
 
   markAllSent(): void {
     this.sent = { any: true, all: true, allAt: this.#line.clock.monotonic() };
-    // Half-close the connection, because a printer without PJL has no other way to know that the document is
-    // complete.
-    if (this.wire?.receivedAt === undefined && !this.#line.talks) this.wire?.finish(2 * lingerMs);
+    // A printer without PJL has no other way to know that the document is complete.
+    if (!this.isAskable) this.wire?.halfClose();
   }
 
   /**
@@ -169,16 +174,20 @@ export class RawJob {
         if (await this.#reopen(signal)) {
           lostAt = undefined;
           polledAt = Number.NEGATIVE_INFINITY;
+          answers = 0;
         }
         continue;
       }
       if (this.#applyMessages(wire)) movedAt = now;
       const final = this.#finalState(wire, now, movedAt);
-      if (final !== undefined) return final;
-      if (this.#isLost(wire, now)) {
-        // Leave the first connection open if it is merely silent, because it may still be delivering the
-        // document.
-        if (wire !== this.#documentConnection || wire.state !== "open" || this.#line.isSole) wire.finish();
+      if (final === "aborted" && this.#mayAwaitEndOfData(wire)) {
+        wire.halfClose();
+        movedAt = now;
+      } else if (final !== undefined) return this.#conclude(final);
+      if (this.isAskable && this.#isLost(wire, now, movedAt)) {
+        // Keep the first connection if it is merely silent, because it may still be delivering the document.
+        if (wire === this.#documentConnection && wire.state === "open") wire.halfClose();
+        else wire.finish();
         this.wire = undefined;
         continue;
       }
@@ -188,6 +197,7 @@ export class RawJob {
       if (
         this.sent.all &&
         wire.receivedAt !== undefined &&
+        wire.stateAtHalfClose === undefined &&
         now - polledAt > (shouldPollFast ? fastPollMs : refreshIntervalMs)
       ) {
         polledAt = now;
@@ -204,7 +214,7 @@ export class RawJob {
   close(): void {
     for (const wire of new Set([this.#documentConnection, this.wire])) {
       if (this.cut || !this.sent.all) wire?.drop();
-      else wire?.finish();
+      else wire?.finish(this.isAskable ? undefined : lingerMs);
     }
   }
 
@@ -212,6 +222,7 @@ export class RawJob {
   #applyMessages(wire: RawConnection): boolean {
     const before = this.report;
     for (const message of wire.takeMessages()) {
+      this.#line.ignoresQueries = false;
       const translated = this.original ? this.#nested.translate(message) : message;
       if (translated) this.report = applyPjlMessage(this.report, translated, this.token);
     }
@@ -229,17 +240,38 @@ export class RawJob {
     const unchangedMs = now - movedAt;
     if (end) return (end.pages ?? 0) > 0 || (page ?? 0) > 0 || unchangedMs > lagMs ? end.final : undefined;
     if (!this.sent.all) return undefined;
-    if (wire.receivedAt === undefined && !this.#line.talks) {
-      if (wire.state === "open") return now - this.sent.allAt > lingerMs ? "completed" : undefined;
-      return wire.state === "ended" ? "completed" : "unknown";
-    }
+    if (!this.isAskable) return this.#finalStateUnasked(wire, now, movedAt);
+    if (wire.stateAtHalfClose !== undefined) return undefined;
     if (answers === 0 || unchangedMs < idleMs || (condition && condition.state !== "idle")) return undefined;
     // The printer has read everything and is idle, so pages that it has not reported were not printed.
     return countPjlImpressions(this.report) === 0 && !this.original?.locked ? "aborted" : "completed";
   }
 
-  #isLost(wire: RawConnection, now: number): boolean {
+  #finalStateUnasked(wire: RawConnection, now: number, movedAt: number): FinalState | undefined {
+    const isStopped = this.report.condition?.state === "stopped";
+    if (wire.state !== "open") return !isStopped && this.#line.hasEndedWell(wire) ? "completed" : "unknown";
+    const { allAt } = this.sent;
+    const isOver =
+      now - Math.max(allAt, wire.receivedAt ?? allAt) > lingerMs ||
+      now - Math.max(allAt, movedAt) > maxLingerMs;
+    return isOver && !isStopped ? "completed" : undefined;
+  }
+
+  /** Says whether a printer that has printed nothing may only be waiting for the connection's end. */
+  #mayAwaitEndOfData(wire: RawConnection): boolean {
+    return wire === this.#documentConnection && !this.report.end && !this.cut;
+  }
+
+  /** A printer that hangs up before it has reported the job's end goes on printing, so its last page is no total. */
+  #conclude(final: FinalState): FinalState {
+    const { page: _, ...uncounted } = this.report;
+    if (!this.isAskable && !this.report.end && !this.cut && final === "completed") this.report = uncounted;
+    return final;
+  }
+
+  #isLost(wire: RawConnection, now: number, movedAt: number): boolean {
     if (wire.state !== "open") return this.sent.all;
+    if (wire.stateAtHalfClose !== undefined) return now - movedAt > silentMs;
     return this.sent.all && now - Math.max(wire.receivedAt ?? wire.openedAt, this.sent.allAt) > silentMs;
   }
 
@@ -250,10 +282,16 @@ export class RawJob {
       this.wire = await this.#line.open(signal);
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
-      this.#reportProgress({ state: "stopped", reasons: ["printer-unreachable"] });
+      // Some printers hang up once they have the document, and refuse connections until they have printed it.
+      const isBusy =
+        this.#documentConnection?.state === "ended" &&
+        (error.cause as NodeJS.ErrnoException | undefined)?.code === "ECONNREFUSED";
+      this.#reportProgress(
+        isBusy ? { state: "printing" } : { state: "stopped", reasons: ["printer-unreachable"] },
+      );
       return false;
     }
-    this.report = { ...this.report, missed: true };
+    this.report = { ...this.report, missed: true, answers: 0 };
     this.wire.send(buildStatusSubscription()).catch(() => undefined);
     this.#line.sendQuery(this.wire, "STATUS", "PAGECOUNT");
     return true;

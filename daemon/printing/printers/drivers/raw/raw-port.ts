@@ -1,8 +1,11 @@
 // Manages access to one raw (port 9100 or USB) printer, and keeps what has been learnt about that printer
 // since the box started. Most such printers accept one connection at a time, so nothing else is allowed to
 // query the printer while a job is connected.
+import type { Capabilities, Feature } from "#domain/printers/printer-capabilities.ts";
+import { applyHabits } from "#domain/printers/printer-habits.ts";
 import type { Clock } from "#runtime/clock.ts";
-import type { PrinterStatus, RawAnswers } from "../driver-interface.ts";
+import type { PrinterStatus, PrintOrder, RawAnswers } from "../driver-interface.ts";
+import { missingFeatures } from "../ipp/ipp-job-attributes.ts";
 import { buildInfoQuery, type PjlInfoCategory } from "../pjl/pjl.ts";
 import {
   defaultPjlAbilities,
@@ -20,6 +23,11 @@ import { type PrinterStream, RawConnection } from "./raw-connection.ts";
  */
 export const pjlResponseTimeoutMs = 3_000;
 
+/** How long a printer has to react to the end of a query that it has not answered. Discovery waits 4 s in all. */
+const closeTimeoutMs = 700;
+/** How long a connection without a query stays open, to be sure that the printer has not turned it away. */
+const holdMs = 1_000;
+
 export const allInfoCategories = ["ID", "CONFIG", "VARIABLES", "STATUS", "PAGECOUNT"] as const;
 
 /** The messages received for a query; undefined if the printer accepted it but sent nothing. */
@@ -28,9 +36,16 @@ export type PjlResponse = readonly PjlMessage[] | undefined;
 /** Opens a connection to the printer. Throws Fault printer-failed. */
 export type Connect = (signal: AbortSignal) => Promise<PrinterStream>;
 
+interface PortOptions {
+  readonly isSole?: boolean;
+  /** The format that an operator has chosen. */
+  readonly format?: string | undefined;
+}
+
 /** Opens connections to one printer, and remembers its capabilities, its state and whether it answers PJL. */
 export class RawPrinterPort {
   readonly #connect: Connect;
+  readonly #format: string | undefined;
   readonly clock: Clock;
   /** True if a second connection is refused while one is open. Other printers make it wait. */
   readonly isSole: boolean;
@@ -39,10 +54,17 @@ export class RawPrinterPort {
   #queryCount = 0;
   /** The capabilities that the printer last reported. */
   able: PjlAbilities | undefined;
-  /** Whether the printer has ever answered PJL since the box started; undefined until it is first queried. */
+  /**
+   * Whether the printer has ever answered PJL on an open connection since the box started; undefined until it
+   * is first queried.
+   */
   talks: boolean | undefined;
-  /** True if the printer must never be queried, because label and receipt printers would print the query. */
+  /** True if the printer's address says that it must get no PJL, which it would print as text. */
   isMute = false;
+  /** True if the printer has read a query to its end and hung up without a word. It may have printed it. */
+  ignoresQueries = false;
+  /** True if the printer resets a connection that it has read to the end, where others close it. */
+  #endsByReset = false;
   /** The printer's state as seen by this box's current job; undefined if there is none. */
   job: PrinterStatus | undefined;
   /**
@@ -51,7 +73,8 @@ export class RawPrinterPort {
    */
   firstCount: number | undefined;
 
-  constructor(connect: Connect, clock: Clock, { isSole = false } = {}) {
+  constructor(connect: Connect, clock: Clock, { isSole = false, format }: PortOptions = {}) {
+    this.#format = format;
     this.#connect = connect;
     this.clock = clock;
     this.isSole = isSole;
@@ -104,9 +127,70 @@ export class RawPrinterPort {
     signal: AbortSignal,
   ): Promise<PjlAbilities & { readonly response: PjlResponse }> {
     const messages = await this.readResponse(connection, echo, ms, signal);
-    if (messages) this.able = readPjlAbilities(toPjlReport(messages), this.clock.now(), this.assumed);
+    if (messages) this.#noteAbilities(messages);
     this.talks = messages !== undefined || this.talks === true;
     return { ...(this.able ?? this.assumed), response: messages };
+  }
+
+  /** Lists what an order needs and a printer with these capabilities lacks. The operator's format is taken. */
+  listLacks(order: PrintOrder, capabilities: Capabilities): readonly Feature[] {
+    return missingFeatures(order, applyHabits(capabilities, { format: this.#format }));
+  }
+
+  /** False if a routine query could only waste paper. */
+  get isWorthAsking(): boolean {
+    return !this.isMute && (this.talks === true || !this.ignoresQueries);
+  }
+
+  /**
+   * Asks for the printer's capabilities on a connection of their own, and closes it. Returns what the printer
+   * answered while the connection was open.
+   */
+  async inquire(connection: RawConnection, ms: number, signal: AbortSignal): Promise<PjlResponse> {
+    try {
+      const echo = this.sendQuery(connection, ...allInfoCategories);
+      const { response } = await this.readAbilities(connection, echo, ms, signal);
+      if (this.talks || !this.#canHalfClose(connection, signal)) return response;
+      // Some printers read nothing until the sender has finished.
+      const late = await this.#readAfterHalfClose(connection, echo, signal);
+      if (late) this.#noteAbilities(late);
+      else this.ignoresQueries = connection.state !== "open";
+      return undefined;
+    } finally {
+      connection.finish();
+    }
+  }
+
+  /** Learns how a printer that is asked nothing ends a connection, and closes it. */
+  async listen(connection: RawConnection, signal: AbortSignal): Promise<void> {
+    await this.clock.sleep(holdMs, signal).catch(() => undefined);
+    if (this.#canHalfClose(connection, signal)) await this.#readAfterHalfClose(connection, "", signal);
+    connection.finish();
+  }
+
+  /** Says whether the printer has ended a connection as it does once it has read everything. */
+  hasEndedWell({ state, stateAtHalfClose }: RawConnection): boolean {
+    return state === "ended" || (state === "broken" && this.#endsByReset && stateAtHalfClose === "open");
+  }
+
+  /** A USB cable has no half-close: closing the device ends both directions. */
+  #canHalfClose(connection: RawConnection, signal: AbortSignal): boolean {
+    return connection.state === "open" && !this.isSole && !signal.aborted;
+  }
+
+  async #readAfterHalfClose(
+    connection: RawConnection,
+    echo: string,
+    signal: AbortSignal,
+  ): Promise<PjlResponse> {
+    connection.halfClose();
+    const messages = await this.readResponse(connection, echo, closeTimeoutMs, signal);
+    if (connection.state !== "open") this.#endsByReset = connection.state === "broken";
+    return messages;
+  }
+
+  #noteAbilities(messages: readonly PjlMessage[]): void {
+    this.able = readPjlAbilities(toPjlReport(messages), this.clock.now(), this.assumed);
   }
 
   async record(signal: AbortSignal): Promise<RawAnswers> {

@@ -5,29 +5,41 @@ import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-c
 import type { Clock } from "#runtime/clock.ts";
 import { createUnreachableFault, isFault, printerFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../driver-interface.ts";
-import { missingFeatures } from "../ipp/ipp-job-attributes.ts";
 import { jobTokenOf } from "../ipp/ipp-messages.ts";
 import type { PjlAbilities } from "../pjl/pjl-capabilities.ts";
 import { buildPjlEvidence } from "../pjl/pjl-evidence.ts";
 import { buildDocumentFrame, type DocumentFrame } from "../pjl/pjl-frame.ts";
-import { applyUriCapabilities, takesRaw } from "../uri-capabilities.ts";
+import { applyUriCapabilities, lacksPjl, mustGetNoPjl } from "../uri-capabilities.ts";
 import { printBytes } from "./raw-bytes.ts";
-import { openSocket, type PrinterAddress, type RawConnection } from "./raw-connection.ts";
+import {
+  createTurnedAwayFault,
+  openSocket,
+  type PrinterAddress,
+  type RawConnection,
+} from "./raw-connection.ts";
 import { RawJob } from "./raw-job.ts";
 import { allInfoCategories, type PjlResponse, pjlResponseTimeoutMs, RawPrinterPort } from "./raw-port.ts";
 import { buildCounterHandle, recallRawJob } from "./raw-recall.ts";
 
-/** Creates the device for a socket: address. `uriOptions` is the URI's query, which can declare capabilities. */
+interface RawPrinterDeps {
+  readonly clock: Clock;
+  /** The URI's query, which can declare capabilities. */
+  readonly uriOptions?: URLSearchParams;
+  /** The format that an operator has chosen. */
+  readonly format?: string;
+}
+
+/** Creates the device for a socket: address. */
 export function createRawPrinter(
   address: PrinterAddress,
-  { clock, uriOptions }: { readonly clock: Clock; readonly uriOptions?: URLSearchParams },
+  { clock, uriOptions, format }: RawPrinterDeps,
 ): PrinterDevice {
-  const port = new RawPrinterPort((signal) => openSocket(address, clock, signal), clock);
-  port.assumed = {
-    ...port.assumed,
-    capabilities: applyUriCapabilities(port.assumed.capabilities, uriOptions),
-  };
-  port.isMute = takesRaw(uriOptions);
+  const port = new RawPrinterPort((signal) => openSocket(address, clock, signal), clock, { format });
+  const stated = applyUriCapabilities(port.assumed.capabilities, uriOptions);
+  // Only PJL can ask for copies or for two sides.
+  const capabilities = lacksPjl(uriOptions) ? { ...stated, copies: 1, duplex: false } : stated;
+  port.assumed = { ...port.assumed, capabilities };
+  port.isMute = mustGetNoPjl(uriOptions);
   return createRawDevice(port);
 }
 
@@ -36,21 +48,12 @@ export function createRawDevice(port: RawPrinterPort): PrinterDevice {
   return {
     async capabilities(signal) {
       // Most printers accept one connection at a time, so use the capabilities that the running job fetched.
-      if (port.job) return (port.able ?? port.assumed).capabilities;
-      const connection = await port.open(signal);
-      try {
-        if (port.isMute) return port.assumed.capabilities;
-        return (
-          await port.readAbilities(
-            connection,
-            port.sendQuery(connection, ...allInfoCategories),
-            pjlResponseTimeoutMs,
-            signal,
-          )
-        ).capabilities;
-      } finally {
-        connection.finish();
+      if (!port.job) {
+        const connection = await port.open(signal);
+        if (port.isWorthAsking) await port.inquire(connection, pjlResponseTimeoutMs, signal);
+        else await port.listen(connection, signal);
       }
+      return (port.able ?? port.assumed).capabilities;
     },
     status: (signal) => port.status(signal),
     record: (signal) => port.record(signal),
@@ -62,34 +65,34 @@ export function createRawDevice(port: RawPrinterPort): PrinterDevice {
 
 /** Timeout for the first response, long enough for the printer to wake up. */
 const firstResponseTimeoutMs = 5_000;
-/** How long to wait for a busy printer before telling the user that it is busy. */
-const busyLimitMs = 120_000;
 
-/**
- * Fetches the printer's current capabilities. If it has answered before but is silent now, it is busy with
- * another job, so this waits for it.
- */
-async function awaitCapabilities(
-  port: RawPrinterPort,
-  connection: RawConnection,
-  order: PrintOrder,
-  watcher: JobWatcher,
-): Promise<PjlAbilities & { readonly response: PjlResponse }> {
-  // Do not wait for a printer that has never answered PJL if its assumed capabilities are enough for the job.
-  // If the printer does answer this time, the job still receives the printer's messages.
-  if (port.talks === false && missingFeatures(order, port.assumed.capabilities).length === 0)
-    return { ...port.assumed, response: undefined };
+/** A connection for a document, with what the printer has just answered on it. */
+interface OpenedLine extends PjlAbilities {
+  readonly connection: RawConnection;
+  readonly response: PjlResponse;
+}
+
+/** Connects, and fetches the printer's current capabilities. Throws Fault printer-failed. */
+async function connect(port: RawPrinterPort, order: PrintOrder, signal: AbortSignal): Promise<OpenedLine> {
+  const connection = await port.open(signal);
+  const known = port.able ?? port.assumed;
+  // Do not wait for a printer that has never answered PJL if what is known of it is enough for the job.
+  if (port.isMute || (port.talks === false && port.listLacks(order, known.capabilities).length === 0))
+    return { ...known, connection, response: undefined };
   const echo = port.sendQuery(connection, ...allInfoCategories);
-  const abilities = await port.readAbilities(connection, echo, firstResponseTimeoutMs, watcher.signal);
-  if (abilities.response || !port.talks) return abilities;
-  watcher.progress({ state: "waiting" });
-  const later = await port.readAbilities(connection, echo, busyLimitMs, watcher.signal);
-  if (later.response) return later;
-  throw printerFault("another job has the printer", "later", "printer-busy");
+  const abilities = await port.readAbilities(connection, echo, firstResponseTimeoutMs, signal);
+  if (abilities.response && connection.state === "open") return { ...abilities, connection };
+  // A printer that has answered before and is silent now is busy or asleep.
+  if (!abilities.response && port.talks) {
+    connection.drop();
+    throw printerFault("another job has the printer", "later", "printer-busy");
+  }
+  // A printer that takes the query for a faulty document discards all that follows it on that connection.
+  connection.finish();
+  return { ...abilities, connection: await port.open(signal) };
 }
 
 async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
-  const connection = await port.open(watcher.signal);
   const progress = (update: Progress): void => {
     port.job = {
       state: update.state === "stopped" ? "stopped" : "processing",
@@ -97,17 +100,18 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     };
     watcher.progress(update);
   };
-  const job = new RawJob(port, jobTokenOf(order.reference), progress, connection);
+  let job: RawJob | undefined;
   port.job = { state: "processing", reasons: [] };
   try {
-    const abilities = await awaitCapabilities(port, connection, order, { ...watcher, progress });
-    if (abilities.response) order.checkDevice?.(abilities.capabilities);
+    const { connection, response, ...abilities } = await connect(port, order, watcher.signal);
+    job = new RawJob(port, jobTokenOf(order.reference), progress, connection);
+    if (response) order.checkDevice?.(abilities.capabilities);
     // The job was priced using the printer's earlier capabilities. If the printer has lost a feature since,
     // the print would differ from what was paid for.
-    const lacks = missingFeatures(order, abilities.capabilities);
+    const lacks = port.listLacks(order, abilities.capabilities);
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-    job.begin(abilities.response ?? []);
+    job.begin(response ?? []);
     const { before } = job.report;
     port.firstCount ??= before;
     await watcher.started(buildCounterHandle(before));
@@ -115,12 +119,13 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
       throw printerFault("given up before anything was sent", "later", "printer-busy");
     // If the printer has never answered PJL, it may not support PJL. So add no PJL to a file that the
     // printer's own driver produced (an original).
-    const frame = buildDocumentFrame(order, job.token, order.original && !port.talks ? undefined : abilities);
+    const isBare = port.isMute || (order.original && !port.talks);
+    const frame = buildDocumentFrame(order, job.token, isBare ? undefined : abilities);
     job.original = order.original;
     return await transfer(job, connection, frame, watcher.signal);
   } finally {
     port.job = undefined;
-    job.close();
+    job?.close();
   }
 }
 
@@ -137,12 +142,17 @@ async function transfer(
   const broken = new AbortController();
   const stop = AbortSignal.any([signal, broken.signal]);
   const send = async (): Promise<void> => {
-    await connection.send(frame.before);
+    await connection.send(frame.before).catch((error: unknown) => {
+      throw createTurnedAwayFault(error);
+    });
+    if (!job.isAskable) await connection.checkNotTurnedAway();
     for await (const chunk of frame.document()) {
       if (stop.aborted) return;
       job.sent.any = true;
       await connection.send(chunk);
     }
+    // A printer that has closed its side before the document's end may have stopped reading too.
+    if (connection.state === "ended") await connection.checkNotTurnedAway();
     await connection.send(frame.after?.() ?? "");
     if (!stop.aborted) job.markAllSent();
   };

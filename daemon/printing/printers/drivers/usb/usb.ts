@@ -93,7 +93,11 @@ export function isHostBased(uri: string, places = linuxUsbPlaces): boolean {
  */
 export function createUsbPrinter(
   url: URL,
-  { clock, usb = linuxUsbPlaces }: { readonly clock: Clock; readonly usb?: UsbPlaces },
+  {
+    clock,
+    usb = linuxUsbPlaces,
+    format,
+  }: { readonly clock: Clock; readonly usb?: UsbPlaces; readonly format?: string },
 ): PrinterDevice {
   let lastDeviceId: string | undefined;
   const port: RawPrinterPort = new RawPrinterPort(
@@ -119,7 +123,7 @@ export function createUsbPrinter(
       return openDevice(path.join(usb.devices, name), clock, signal);
     },
     clock,
-    { isSole: true },
+    { isSole: true, format },
   );
   return createRawDevice(port);
 }

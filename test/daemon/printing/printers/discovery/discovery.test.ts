@@ -96,7 +96,9 @@ test("probing a host finds a PJL printer on port 9100, but a silent one only if 
   talking.vanish();
   const mute = await startPjlPrinter({ host: "127.0.91.7", port: 9100, mute: true });
   t.after(() => mute.close());
-  assert.ok((await discovery.at("127.0.91.7"))?.every(({ printer }) => printer === undefined));
+  const tried = (await discovery.at("127.0.91.7")) ?? [];
+  assert.ok(tried.every(({ printer }) => printer === undefined));
+  assert.equal(tried.find(({ isSilent }) => isSilent)?.uri, "socket://127.0.91.7");
   assert.ok((await discovery.at("socket://127.0.91.7"))?.[0]?.printer);
 });
 

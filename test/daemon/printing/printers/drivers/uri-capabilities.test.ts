@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import { applyUriCapabilities, isCapabilityQuery } from "#printing/printers/drivers/uri-capabilities.ts";
 
-test("an address may name a known language and deny colour or duplex, and nothing else", () => {
-  for (const query of ["", "takes=RAW", "color=yes", "takes=PCL&color=no&duplex=no"])
+test("an address may name a known language and deny colour, duplex or PJL, and nothing else", () => {
+  for (const query of ["", "takes=RAW", "color=yes", "pjl=no", "takes=PCL&color=no&duplex=no"])
     assert.equal(isCapabilityQuery(new URLSearchParams(query)), true, query);
-  for (const query of ["takes=WORD", "takes=PCL&color=maybe", "staple=no"])
+  for (const query of ["takes=WORD", "takes=PCL&color=maybe", "staple=no", "pjl=yes"])
     assert.equal(isCapabilityQuery(new URLSearchParams(query)), false, query);
 });
 

@@ -263,7 +263,7 @@ test("an unreachable raw TCP printer causes an error with nothing sent", async (
   assert.equal(order.pulled, 0);
 });
 
-test("a PJL printer that is busy with another client is waited for", async (t) => {
+test("a PJL printer that serves another client is busy, and prints once it is free", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   await device.capabilities(testTimeout());
   const other = deviceOf(printer);
@@ -272,12 +272,16 @@ test("a PJL printer that is busy with another client is waited for", async (t) =
   printer.jam(0);
   const printing = other.print(buildPrintOrder(1, { reference: "other.1" }), first);
   await first.until(({ state }) => state === "stopped");
-  const waiting = device.print(buildPrintOrder(1), second);
-  await second.until(({ state }) => state === "waiting");
+  await assert.rejects(
+    device.print(buildPrintOrder(1), second),
+    (error) =>
+      isFault(error, "printer-failed") && error.trouble === "printer-busy" && error.retry === "later",
+  );
   assert.equal(second.handles.length, 0);
   printer.resume();
   assert.equal((await printing).impressions, 1);
-  assert.deepEqual(await waiting, { source: "pjl", final: "completed", sent: true, impressions: 1 });
+  const evidence = await device.print(buildPrintOrder(1), second);
+  assert.deepEqual(evidence, { source: "pjl", final: "completed", sent: true, impressions: 1 });
 });
 
 test("after a restart, an interrupted raw TCP job gets its page count from the printer's counter and is marked unconfirmed", async (t) => {
