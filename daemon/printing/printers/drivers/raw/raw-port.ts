@@ -126,7 +126,7 @@ export class RawPrinterPort {
     ms: number,
     signal: AbortSignal,
   ): Promise<PjlAbilities & { readonly response: PjlResponse }> {
-    const messages = await this.readResponse(connection, echo, ms, signal);
+    const messages = keepIfAnswer(await this.readResponse(connection, echo, ms, signal));
     if (messages) this.#noteAbilities(messages);
     this.talks = messages !== undefined || this.talks === true;
     return { ...(this.able ?? this.assumed), response: messages };
@@ -152,7 +152,7 @@ export class RawPrinterPort {
       const { response } = await this.readAbilities(connection, echo, ms, signal);
       if (this.talks || !this.#canHalfClose(connection, signal)) return response;
       // Some printers read nothing until the sender has finished.
-      const late = await this.#readAfterHalfClose(connection, echo, signal);
+      const late = keepIfAnswer(await this.#readAfterHalfClose(connection, echo, signal));
       if (late) this.#noteAbilities(late);
       else this.ignoresQueries = connection.state !== "open";
       return undefined;
@@ -224,6 +224,12 @@ export class RawPrinterPort {
     }
   }
 }
+
+/** A printer that sends its state unasked has not thereby shown that it reads queries. */
+const keepIfAnswer = (messages: PjlResponse): PjlResponse =>
+  messages?.some(({ kind }) => ["id", "config", "variables", "pagecount"].includes(kind))
+    ? messages
+    : undefined;
 
 /** Takes the last message of each kind, because leftovers from other clients come first. */
 function toPjlReport(messages: readonly PjlMessage[]): PjlReport {

@@ -145,6 +145,14 @@ test("a printer that talks back in other words than PJL gets the whole document 
   assert.deepEqual([printer.countQueries(), printer.listDocuments()], [1, [order.bytes]]);
 });
 
+test("a printer that sends its state unasked and answers nothing is not taken for one that answers", async (t) => {
+  const printer = await start(t, {
+    opened: ({ socket }) => socket.write("@PJL USTATUS TIMED\r\nCODE=10001\r\n\f"),
+  });
+  assert.equal((await printer.ask()).askedAt, 0);
+  assert.deepEqual([await printer.print(), printer.listDocuments()], [asSent, [bytes]]);
+});
+
 test("a job ends at a printer that never closes, whether it falls silent or talks for ever", async (t) => {
   for (const isTalking of [false, true]) {
     const talk = (line: Line): void => {
