@@ -30,8 +30,8 @@ export interface QueueOffer {
    */
   readonly formats: readonly DocumentFormat[];
   /**
-   * Legacy formats whose pages the box can count but not inspect. They are accepted from machines that can
-   * send nothing better, but never announced.
+   * Legacy formats whose pages the box can count but not inspect. They are accepted by every way in if a
+   * printer of the queue reads them, but never announced.
    */
   readonly oldFormats: readonly DocumentFormat[];
   readonly color: boolean;
@@ -101,6 +101,12 @@ export function getQueueOffer(
   offerCache.set(queue, { printers, offer });
   return offer;
 }
+
+/** Lists the formats that a queue accepts, whether it announces them or not. */
+export const listAcceptedFormats = ({ formats, oldFormats }: QueueOffer): readonly DocumentFormat[] => [
+  ...formats,
+  ...oldFormats,
+];
 
 /** A placeholder document, for checking capabilities before a real one exists. */
 const placeholderFacts: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };

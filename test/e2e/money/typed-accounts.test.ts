@@ -1,10 +1,9 @@
 // Tests an account in the header of a driver's file, from the LPD port to a keypad.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { connect } from "node:net";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { freePort } from "#test/fakes/free-port.ts";
+import { sendByLpd } from "#test/fakes/lpd-sender.ts";
 import { hallConfig, until } from "../support/box-process.ts";
 import {
   fetchHeldJobs,
@@ -15,22 +14,9 @@ import {
   waitForPricedJobs,
 } from "../support/hall.ts";
 
-async function sendByLpd(port: number, account: string): Promise<void> {
+async function sendWithAccount(port: number, account: string): Promise<void> {
   const header = `\x1b%-12345X@PJL JOB\r\n@PJL SET ACCOUNT="${account}"\r\n@PJL ENTER LANGUAGE=PDF\r\n`;
-  const file = Buffer.concat([Buffer.from(header), buildCalibrationPdf(account)]);
-  const control = `Hpc\nPamelie\nJFor ${account}\nldfA001pc\n`;
-  const socket = connect(port, "127.0.0.1");
-  for (const message of [
-    "\x02school\n",
-    `\x02${control.length} cfA001pc\n`,
-    `${control}\0`,
-    `\x03${file.length} dfA001pc\n`,
-    Buffer.concat([file, Buffer.alloc(1)]),
-  ]) {
-    socket.write(message);
-    assert.deepEqual(await once(socket, "data"), [Buffer.alloc(1)]);
-  }
-  await once(socket.end(), "close");
+  await sendByLpd(port, `For ${account}`, Buffer.concat([Buffer.from(header), buildCalibrationPdf(account)]));
 }
 
 test("printing all at a keypad charges a typed account, and leaves the job of an unknown one waiting", async (t) => {
@@ -43,8 +29,8 @@ test("printing all at a keypad charges a typed account, and leaves the job of an
   });
   await box.quoin("budget", "set", budget, "--code", "4711", "--pays");
   await box.quoin("budget", "allocate", budget, "1.00", "--reason", "this year");
-  await sendByLpd(port, "9999");
-  await sendByLpd(port, "4711");
+  await sendWithAccount(port, "9999");
+  await sendWithAccount(port, "4711");
   await until("the unknown account's refusal", async () =>
     (await fetchHeldJobs(box)).find(({ problem }) => problem === "purse-not-allowed"),
   );

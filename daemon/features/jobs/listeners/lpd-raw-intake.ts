@@ -13,7 +13,7 @@ import type { Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { PrintService } from "#ipp/server/print-service-interface.ts";
-import { getQueueOffer } from "#ipp/server/queue-capabilities.ts";
+import { getQueueOffer, listAcceptedFormats } from "#ipp/server/queue-capabilities.ts";
 import { stripControlCharacters } from "#ipp/server/request-validation.ts";
 import { formatQueueState } from "#lpd/codec.ts";
 import type { LpdService } from "#lpd/conversation.ts";
@@ -103,10 +103,8 @@ export function createLegacyJobs({
     }
   };
 
-  const acceptsFormat = (queue: Queue, format: DocumentFormat): boolean => {
-    const { formats, oldFormats } = getQueueOffer(queue, service);
-    return formats.includes(format) || oldFormats.includes(format);
-  };
+  const acceptsFormat = (queue: Queue, format: DocumentFormat): boolean =>
+    listAcceptedFormats(getQueueOffer(queue, service)).includes(format);
 
   return {
     networkAt: (address) => service.query({ name: "client-network", address: address || unknownAddress }),

@@ -8,6 +8,7 @@ import type { User } from "#domain/people/user.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { getQueueOffer, listAcceptedFormats } from "#ipp/server/queue-capabilities.ts";
 import { recognizeDocument } from "#printing/documents/format-detection.ts";
 import type { Intake } from "#printing/jobs/intake.ts";
 import { identifySender } from "#printing/jobs/job-sender.ts";
@@ -39,7 +40,13 @@ export const createUploader =
         const { format, isEmpty } = arriving;
         if (isEmpty) return refuse("document-empty");
         if (isRefusal(format)) return format;
-        if (!reads.includes(format) || (format === "text/plain" && !mayBeText(declared)))
+        // What the box can read may wait for a printer. Anything else needs a printer of the queue that reads it.
+        const isAccepted =
+          reads.includes(format) ||
+          listAcceptedFormats(
+            getQueueOffer(queue, { reads, query: accounting.query.bind(accounting) }),
+          ).includes(format);
+        if (!isAccepted || (format === "text/plain" && !mayBeText(declared)))
           return refuse("document-format-not-supported");
         const job = await intake.submit(
           {

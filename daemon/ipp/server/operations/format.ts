@@ -7,7 +7,7 @@ import { statuses } from "#ipp-protocol/codes.ts";
 import { type RecognizedDocument, recognizeDocument } from "#printing/documents/format-detection.ts";
 import { refuseMediaType } from "#printing/documents/unprintable-kinds.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
-import type { QueueOffer } from "../queue-capabilities.ts";
+import { listAcceptedFormats, type QueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type IppResponse, refusalResponse, unsupportedAttributeResponse } from "../responses.ts";
 
@@ -39,7 +39,7 @@ export function readDeclaredFormat(call: Call, offer: QueueOffer): DeclaredForma
   // Print servers label driver output inconsistently, so detect the format from the content.
   if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(requestedFormat)))
     return { compression, format: undefined };
-  const format = offer.formats.find(
+  const format = listAcceptedFormats(offer).find(
     (each) => each.toLowerCase() === (formatAliases.get(requestedFormat) ?? requestedFormat),
   );
   if (format === undefined) return refuseMediaType(requestedFormat);
@@ -81,11 +81,7 @@ export async function openIncomingDocument(
   if (found.isEmpty) return { ...found, format: declared.format ?? "application/octet-stream" };
   const original = formatAsOriginal(offer.queue, format);
   if (original) return { ...found, format: original };
-  // Print servers send the output of printer drivers without declaring its format. So a format that the box
-  // detected by itself is also accepted if it is one of the legacy formats in `oldFormats`.
-  const acceptedFormats =
-    declared.format !== format ? [...offer.formats, ...offer.oldFormats] : offer.formats;
-  if (!isRefusal(format) && acceptedFormats.includes(format)) return { ...found, format };
+  if (!isRefusal(format) && listAcceptedFormats(offer).includes(format)) return { ...found, format };
   found.close();
   return isRefusal(format) ? format : unknownFormat;
 }
