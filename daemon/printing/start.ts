@@ -183,6 +183,7 @@ function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Prin
     random,
     box,
     log: log.child("intake"),
+    arriving: (job, format, document) => arrivals.arriving(job, format, document),
     accepted: (job, reason) => arrivals.accepted(job, reason),
   });
   shutdown.add("intake", () => {

@@ -42,6 +42,8 @@ export const debianPackages = {
   openssl: "openssl", // creates third-party certificates
   "openprinting-ppds": "openprinting-ppds", // vendors' printer drivers
   pcscd: "pcscd", // the PC/SC card reader service
+  pdftocairo: "poppler-utils", // writes PDF as GTK's programs do
+  pdftopdf: "cups-filters", // what CUPS passes every PDF through
   pdftoppm: "poppler-utils", // renders large PDFs
   pdftotext: "poppler-utils",
   pebble: "pebble", // an ACME server
@@ -94,6 +96,7 @@ export function toolPath(name: string): string | undefined {
     "/usr/sbin",
     "/sbin",
     "/usr/lib/cups/driver",
+    "/usr/lib/cups/filter",
     "/usr/lib/dovecot",
   ];
   return directories

@@ -7,13 +7,13 @@ export const duplicateWindowMs = 30_000;
 
 /**
  * Builds a key that is the same for two submissions of the same print. It combines the owner (or the sender's
- * address), the document, the title and the options.
+ * address), a hash of the document, the title and the options.
  */
-export function sameDocumentKey({ sender, document, title, ticket, activity }: Job): string {
+export function sameDocumentKey({ sender, title, ticket, activity }: Job, hash: string): string {
   const computer = sender.sharedAddress ? [sender.address, sender.named] : [sender.address];
   const owner = sender.user === undefined ? ["address", ...computer] : ["user", sender.user];
   const options = Object.entries(ticket).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return JSON.stringify([...owner, document?.hash, title, activity, options]);
+  return JSON.stringify([...owner, hash, title, activity, options]);
 }
 
 /** Says whether a job's document was marked as sent twice. */

@@ -15,6 +15,7 @@ import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import type { DocumentStream } from "../documents/document-stream.ts";
 import { type HeaderAccount, HeaderAccountReader } from "../documents/driver-files/header-account.ts";
 import { type HeldDocument, streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
@@ -117,6 +118,11 @@ export class Arrivals {
       maxRunning: maxConcurrentInspections,
       ...waiting,
     });
+  }
+
+  /** Called by intake with each document as it arrives. Returns the stream to store. */
+  arriving(job: JobId, format: DocumentFormat, document: DocumentStream): DocumentStream {
+    return this.#deps.marksTwice?.() ? this.#recentDocuments.watch(job, format, document) : document;
   }
 
   /**

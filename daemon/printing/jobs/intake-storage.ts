@@ -15,6 +15,8 @@ export interface StorageDeps {
   readonly fresh: FreshJobs;
   readonly clock: Clock;
   readonly random: Random;
+  /** Sees each document as it arrives, and returns the stream to store. */
+  readonly arriving?: (job: JobId, format: DocumentFormat, document: DocumentStream) => DocumentStream;
 }
 
 /** A job whose document is durable, before it is accepted. */
@@ -22,11 +24,12 @@ export type StoredJob = Job & { readonly document: JobDocument };
 
 /** Writes one document to its spool file. The file is deleted if the document is incomplete. */
 export async function storeDocument(
-  file: SpoolFile,
+  { arriving }: StorageDeps,
+  { job, file }: { readonly job: Pick<Job, "id">; readonly file: SpoolFile },
   format: DocumentFormat,
   document: DocumentStream,
 ): Promise<JobDocument | Refusal> {
-  const refusal = await writeToSpool(document, file);
+  const refusal = await writeToSpool(arriving?.(job.id, format, document) ?? document, file);
   if (refusal) return refusal;
   const finished = await file.finish({ format });
   return isRefusal(finished) ? finished : { format, ...finished };
@@ -59,7 +62,7 @@ export async function storeFurtherDocuments(
         partOf: firstDocumentOf(first),
       };
       const file = await spool.create(job);
-      const document = isRefusal(file) ? file : await storeDocument(file, format, stream);
+      const document = isRefusal(file) ? file : await storeDocument(deps, { job, file }, format, stream);
       if (isRefusal(document)) return document;
       stored.push({ ...job, document });
       fresh.set(job);

@@ -26,7 +26,7 @@ import {
 import { SlotLimiter } from "./slot-limiter.ts";
 import { buildJob, type Submission } from "./submission.ts";
 
-export interface IntakeDeps {
+export interface IntakeDeps extends Pick<StorageDeps, "arriving"> {
   readonly spool: Pick<Spool, "nextNumber" | "create" | "createDurable" | "header" | "ids" | "destroy"> &
     Partial<Pick<Spool, "copyPicture">>;
   readonly clock: Clock;
@@ -126,7 +126,7 @@ export class Intake {
       const job = { ...(await this.#newJob(submission, false)), ...cover };
       const file = await this.#deps.spool.create(job, declaredBytes);
       if (isRefusal(file)) return file;
-      const stored = await storeDocument(file, format, first);
+      const stored = await storeDocument(this.#storage, { job, file }, format, first);
       if (isRefusal(stored)) return stored;
       const { id: earlierId, document: earlier } = submission.copyOf ?? {};
       const { sentTwice: _, ...document } = earlier?.pdf?.hash === stored.hash ? earlier : stored;
@@ -296,7 +296,7 @@ export class Intake {
     if (open.document) return refuse("job-not-possible", { job: open.job.number });
     let stored: JobDocument | Refusal | undefined;
     try {
-      const firstStored = await storeDocument(open.file, format, document);
+      const firstStored = await storeDocument(this.#storage, open, format, document);
       const furtherJobs =
         further && !isRefusal(firstStored)
           ? await storeFurtherDocuments(this.#storage, open.job, format, further)

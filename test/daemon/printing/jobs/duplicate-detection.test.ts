@@ -6,6 +6,8 @@ import { plainTicket } from "#domain/jobs/document.ts";
 import { duplicateWindowMs, isSentTwice } from "#domain/jobs/duplicate-job.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { DuplicateDetector } from "#printing/jobs/duplicate-detection.ts";
+import { streamOfChunks } from "../intake-fixture.ts";
+import { readAll } from "../spool-fixture.ts";
 
 const document = { format: "application/pdf", bytes: 1, hash: "aa" } as const;
 const ann = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "192.0.2.7" } as const;
@@ -82,14 +84,33 @@ test("an identical job is marked as a duplicate 20 seconds after the previous on
   assert.deepEqual(results, [false, false, true, true, false]);
 });
 
+test("documents that differ only in their stamps are duplicates, as are equal bytes after a restart", async () => {
+  const detector = new DuplicateDetector();
+  const send = async (id: string, text: string): Promise<boolean> => {
+    const bytes = Buffer.from(text);
+    assert.deepEqual(
+      await readAll(detector.watch(id as JobId, document.format, streamOfChunks(bytes))),
+      bytes,
+    );
+    return isSentTwice(
+      detector.markDuplicate({ ...first, id: id as JobId, document: { ...document, hash: text } }),
+    );
+  };
+  detector.markDuplicate({ ...first, document: { ...document, hash: "%PDF found in the spool" } });
+  assert.equal(await send("j2", "%PDF found in the spool"), true);
+  assert.equal(await send("j3", "%PDF essay /ID [<01><01>]"), false);
+  assert.equal(await send("j4", "%PDF essay /ID [<02><02>]"), true);
+  assert.equal(await send("j5", "%PDF Essay /ID [<02><02>]"), false);
+});
+
 test("duplicate detection has bounded memory and drops the oldest jobs first", () => {
   const detector = new DuplicateDetector();
   detector.markDuplicate(first);
-  for (let n = 0; n < 2_000; n++)
+  for (let n = 0; n < 4_000; n++)
     detector.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
   assert.equal(isSentTwice(detector.markDuplicate({ ...first, id: "j2" as JobId })), false);
   assert.equal(
-    isSentTwice(detector.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })),
+    isSentTwice(detector.markDuplicate({ ...first, id: "o" as JobId, title: "other 3999" })),
     true,
   );
 });
