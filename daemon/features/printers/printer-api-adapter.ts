@@ -63,6 +63,7 @@ export interface Discovery {
         readonly uri: string;
         readonly printer?: Pick<Capabilities, "makeModel" | "color" | "duplex">;
         readonly trouble?: string;
+        readonly isSilent?: true;
       }[]
     | undefined
   >;

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boxOutOfUseMs, getUpgradeStatus } from "#domain/boxes/box.ts";
-import type { BoxId } from "#domain/ids.ts";
+import type { BoxId, PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Command, Outcome } from "#state/commands.ts";
 import { ownFeatureLevel, previousRelease } from "#state/feature-levels.ts";
@@ -155,4 +155,13 @@ test("a box records a heartbeat once a day", () => {
   world.now += 60 * 60_000;
   reportStart(world, attic, first);
   assert.equal(world.revision, before + 1);
+});
+
+test("a printer's address may say pjl=no only once every box is updated", () => {
+  const world = createThreeBoxes();
+  const printer = "old" as PrinterName;
+  const save = (): Outcome => world.execute({ name: "set-printer", by, printer, uri: "socket://old?pjl=no" });
+  assert.deepEqual(save(), { done: true });
+  world.apply(new Map([["/q/meta", { level: previousRelease.level, incarnation: "i", currency: "EUR" }]]));
+  assert.deepEqual(save(), { refused: "upgrade-under-way" });
 });
