@@ -3,32 +3,41 @@
 // its own connection, because when a kept-alive connection dies it is unclear whether the request was carried
 // out.
 import type { IncomingMessage } from "node:http";
-import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
-import { connect as connectTls, type TLSSocket } from "node:tls";
-import type { Clock } from "#runtime/clock.ts";
-import { createUnreachableFault, type Fault, isFault, printerFault } from "#runtime/faults.ts";
+import type { Socket } from "node:net";
+import { defined } from "#domain/defined.ts";
+import { createPassingHabits, type KnownHabits } from "#domain/printers/printer-habits.ts";
+import {
+  createUnreachableFault,
+  Fault,
+  isFault,
+  type PrinterTrouble,
+  printerFault,
+} from "#runtime/faults.ts";
 import { request as httpRequest } from "#runtime/outgoing/http-request.ts";
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
+import {
+  type ConnectOptions,
+  connect,
+  hasOldTls,
+  LineDropped,
+  parseTarget,
+  type Target,
+} from "./connection.ts";
+import type { HttpLogin } from "./http-login.ts";
 import type { Message } from "./message.ts";
 
-export interface IppCallOptions {
-  readonly clock: Clock;
-  readonly signal: AbortSignal;
+export interface IppCallOptions extends ConnectOptions {
+  /** What the printer demands of HTTP and TLS. The call follows these habits, and adds to them. */
+  readonly habits?: KnownHabits;
+  readonly login?: HttpLogin;
   /**
-   * Decides whether to trust the printer's TLS certificate for `host:port`. Called before any byte of the
-   * request is sent.
-   */
-  readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
-  /**
-   * Returns the addresses that must not be connected to on a given port. Without a guard, nothing is blocked.
-   */
-  readonly guard?: { at(port: number): BlockList };
-  /**
-   * The document to send after the IPP message. It is not read until the printer is ready to receive it. Its
-   * iterator is always closed.
+   * The document to send after the IPP message. It is not read until the printer is ready to receive it, and
+   * never twice. Its iterator is always closed.
    */
   readonly document?: AsyncIterable<Uint8Array>;
+  /** The document's length, for a printer that takes no chunks. */
+  readonly documentBytes?: number;
   /** Called with the total bytes sent so far, after each chunk of the document is written to the socket. */
   readonly taken?: (bytes: number) => void;
   readonly maxAnswerBytes?: number;
@@ -36,11 +45,6 @@ export interface IppCallOptions {
   readonly answerTimeoutMs?: number;
 }
 
-/**
- * Covers DNS look-up, connect and TLS. A printer takes some seconds to wake from sleep, and its slow
- * processor 2–3 s for a handshake.
- */
-const connectTimeoutMs = 10_000;
 /** Sleeping printers have taken 10–20 s to send their first response. */
 const defaultResponseTimeoutMs = 30_000;
 /** A printer's full attributes, with media-col-database, are under 300 KB even on the largest devices. */
@@ -48,17 +52,53 @@ const defaultMaxResponseBytes = 1024 * 1024;
 /** A client must not wait forever for 100 Continue (RFC 9110 §10.1.1). CUPS also waits 1 s. */
 const continueWaitMs = 1_000;
 
+/** Thrown when the printer answers with an HTTP status other than 200. */
+export class HttpRefusal extends Fault {
+  readonly httpStatus: number;
+  /** Set if the document had been read, and the next request will meet what the printer demanded. */
+  readonly isMended: boolean;
+
+  constructor(httpStatus: number, trouble: PrinterTrouble, isMended: boolean) {
+    super("printer-failed", `the printer answered with HTTP status ${httpStatus}`, {
+      retry: trouble === "printer-busy" || trouble === "printer-error" ? "later" : "never",
+      trouble,
+    });
+    this.httpStatus = httpStatus;
+    this.isMended = isMended;
+  }
+}
+
+/** Redirects are not followed, because a printer must not send us to other hosts. */
+function troubleOfHttp(status: number, hasPassword: boolean): PrinterTrouble {
+  if (status === 401) return hasPassword ? "printer-wrong-password" : "printer-wants-password";
+  if (status === 404 || status === 405) return "printer-not-there";
+  if (status === 413) return "printer-too-large";
+  // Some printers respond with an empty 204 while they are busy with another job.
+  if (status === 204 || status === 503) return "printer-busy";
+  return status >= 500 ? "printer-error" : "printer-refuses";
+}
+
+/** One call's way of speaking to the printer. Each demand of the printer is met once. */
+interface Call {
+  readonly target: Target;
+  readonly habits: KnownHabits;
+  isEncrypted: boolean;
+  hasMetChallenge: boolean;
+}
+
 /**
  * Sends a request, with its document if any, and returns the response. Throws the Fault `printer-failed`
- * unless a readable response to this request arrives. The caller must check the IPP status.
+ * unless a readable response arrives. The caller must check the IPP status.
  */
 export async function sendIppRequest(
   uri: string,
   message: Message,
   options: IppCallOptions,
 ): Promise<Message> {
-  let target = parseTarget(uri);
-  let expectContinue = options.document !== undefined;
+  const target = parseTarget(uri);
+  const { habits = createPassingHabits() } = options;
+  const isEncrypted = target.secure || habits.has("needs-tls");
+  const call: Call = { target, habits, isEncrypted, hasMetChallenge: false };
   const document = options.document?.[Symbol.asyncIterator]();
   let hasReadDocument = false;
   const next: NextChunk | undefined =
@@ -68,95 +108,104 @@ export async function sendIppRequest(
       return document.next();
     });
   try {
-    // Retry at most twice: with TLS after HTTP status 426, and without the Expect header after HTTP status
-    // 417. Never retry once reading of the document has begun.
     for (;;) {
-      const result = await exchange(target, message, options, expectContinue, next);
+      const result = await exchange(await connectForCall(call, options), call, message, options, next);
       if (result.kind === "message") return result.message;
-      if (result.status === 426 && !target.secure && !hasReadDocument) target = { ...target, secure: true };
-      else if (result.status === 417 && expectContinue && !hasReadDocument) expectContinue = false;
-      else throw httpFault(result.status);
+      const isMended = meetDemand(call, result, options);
+      if (isMended && !hasReadDocument) continue;
+      if (call.isEncrypted && !target.secure) habits.learn("needs-tls");
+      throw new HttpRefusal(result.status, troubleOfHttp(result.status, call.hasMetChallenge), isMended);
     }
   } finally {
     document?.return?.()?.catch(() => undefined);
   }
 }
 
-/**
- * Converts an HTTP status other than 200 to a Fault that says whether to retry. Redirects are not followed,
- * because a printer must not send us to other hosts.
- */
-function httpFault(status: number): Fault {
-  if (status === 401 || status === 403)
-    return printerFault(`the printer asks for a password (HTTP ${status})`, "never", "printer-refuses");
-  if (status === 404 || status === 405)
-    return printerFault(`no printer is at this path (HTTP ${status})`, "never", "printer-refuses");
-  // Some printers respond with an empty 204 while they are busy with another job.
-  if (status === 204 || status === 503)
-    return printerFault(`the printer is busy (HTTP ${status})`, "later", "printer-busy");
-  return printerFault(
-    `the printer answered with HTTP status ${status}`,
-    status >= 500 ? "later" : "never",
-    "printer-refuses",
-  );
+/** Changes the call to meet what an HTTP status demands. Returns false if there is nothing left to change. */
+function meetDemand(call: Call, { status, challenge = "" }: HttpAnswer, options: IppCallOptions): boolean {
+  const { habits } = call;
+  if (status === 426 && !call.isEncrypted) call.isEncrypted = true;
+  else if (status === 401 && !call.hasMetChallenge && options.login?.noteChallenge(challenge))
+    call.hasMetChallenge = true;
+  else if (status === 417 && expectsContinue(call, options)) habits.learn("no-expect");
+  else if (refusalsOfChunks.includes(status) && options.documentBytes && !habits.has("no-chunks"))
+    habits.learn("no-chunks");
+  else return false;
+  return true;
 }
 
-interface Target {
-  readonly secure: boolean;
-  readonly host: string;
-  readonly port: number;
-  readonly path: string;
-  /** `host:port` from the URI, used for the Host header and for certificate pinning. */
-  readonly authority: string;
-}
+/** Bad Request, Length Required and Not Implemented (RFC 9112 §6.1, §6.3). */
+const refusalsOfChunks: readonly number[] = [400, 411, 501];
 
-/**
- * Returns the `host:port` under which the printer's certificate is pinned; undefined if the URI is not a
- * valid ipp: or ipps: URI.
- */
-export function authorityOf(uri: string): string | undefined {
-  return /^ipps?:/i.test(uri) && URL.canParse(uri) ? parseTarget(uri).authority : undefined;
-}
+/** A printer that takes no chunks speaks HTTP/1.0, which has no Expect either. */
+const expectsContinue = ({ habits }: Call, { document }: IppCallOptions): boolean =>
+  document !== undefined && !habits.has("no-expect") && !habits.has("no-chunks");
 
-function parseTarget(uri: string): Target {
-  const parsed = URL.canParse(uri) ? new URL(uri) : undefined;
-  if (
-    parsed === undefined ||
-    (parsed.protocol !== "ipp:" && parsed.protocol !== "ipps:") ||
-    parsed.hostname === ""
-  ) {
-    throw printerFault("the printer's address is no ipp: or ipps: URI", "never", "printer-cannot");
+/** Connects, with the older versions of TLS only if the current ones have failed. */
+async function connectForCall(
+  { target, habits, isEncrypted }: Call,
+  options: ConnectOptions,
+): Promise<Socket> {
+  if (!isEncrypted) return connect(target, "none", options);
+  const hasFailedAtTls = (error: unknown): boolean =>
+    isFault(error) && error.trouble === "printer-tls-failed";
+  try {
+    const socket = await connect(target, habits.has("old-tls") ? "old" : "current", options).catch(
+      (error: unknown) => {
+        if (habits.has("old-tls") || !(hasFailedAtTls(error) || error instanceof LineDropped)) throw error;
+        return connect(target, "old", options);
+      },
+    );
+    if (hasOldTls(socket)) habits.learn("old-tls");
+    else habits.forget("old-tls");
+    if (!target.secure) habits.learn("needs-tls");
+    return socket;
+  } catch (error) {
+    // Somebody may have switched the printer's encryption off. If not, it will demand it again.
+    if (hasFailedAtTls(error)) habits.forget("needs-tls");
+    throw error;
   }
-  // Both ipp: and ipps: default to port 631 (RFC 3510 §3, RFC 7472 §4.1).
-  const port = parsed.port === "" ? 631 : Number(parsed.port);
-  const host = parsed.hostname.replace(/^\[|\]$/g, "");
+}
+
+interface HttpAnswer {
+  readonly kind: "http";
+  readonly status: number;
+  readonly challenge: string | undefined;
+}
+type ExchangeResult = { readonly kind: "message"; readonly message: Message } | HttpAnswer;
+type NextChunk = () => Promise<IteratorResult<Uint8Array>>;
+
+function buildHeaders(
+  call: Call,
+  headBytes: number,
+  options: IppCallOptions,
+): Record<string, string | number> {
+  const { document, documentBytes, login } = options;
+  const bodyBytes = document === undefined ? 0 : call.habits.has("no-chunks") ? documentBytes : undefined;
   return {
-    secure: parsed.protocol === "ipps:",
-    host,
-    port,
-    path: parsed.pathname || "/",
-    authority: `${parsed.hostname}:${port}`,
+    host: call.target.authority,
+    "content-type": "application/ipp",
+    "user-agent": "Quoin",
+    connection: "close",
+    ...(bodyBytes === undefined
+      ? { "transfer-encoding": "chunked" }
+      : { "content-length": headBytes + bodyBytes }),
+    ...(expectsContinue(call, options) ? { expect: "100-continue" } : {}),
+    ...defined({ authorization: login?.authorize(call.target.path) }),
   };
 }
 
-type ExchangeResult =
-  | { readonly kind: "message"; readonly message: Message }
-  | { readonly kind: "http"; readonly status: number };
-type NextChunk = () => Promise<IteratorResult<Uint8Array>>;
-
 async function exchange(
-  target: Target,
+  socket: Socket,
+  call: Call,
   message: Message,
   options: IppCallOptions,
-  expectContinue: boolean,
   next: NextChunk | undefined,
 ): Promise<ExchangeResult> {
-  const socket = await connect(target, options);
   const cleanups: (() => void)[] = [];
   try {
     return await new Promise<ExchangeResult>((resolve, reject) => {
-      const fail = (error: unknown): void =>
-        reject(isFault(error) ? error : createUnreachableFault("the connection to the printer broke", error));
+      const fail = (error: unknown): void => reject(describeBrokenCall(error));
       const abort = (): void => fail(createUnreachableFault("the call was given up", options.signal.reason));
       options.signal.addEventListener("abort", abort, { once: true });
       cleanups.push(() => options.signal.removeEventListener("abort", abort));
@@ -166,15 +215,8 @@ async function exchange(
       const request = httpRequest({
         createConnection: () => socket,
         method: "POST",
-        path: target.path,
-        headers: {
-          host: target.authority,
-          "content-type": "application/ipp",
-          "user-agent": "Quoin",
-          connection: "close",
-          ...(next === undefined ? { "content-length": head.length } : { "transfer-encoding": "chunked" }),
-          ...(expectContinue ? { expect: "100-continue" } : {}),
-        },
+        path: call.target.path,
+        headers: buildHeaders(call, head.length, options),
       });
       const startResponseTimeout = (): void => {
         const timeoutFault = createUnreachableFault("the printer did not answer in time");
@@ -193,16 +235,15 @@ async function exchange(
         sending.catch(fail);
       };
       request.on("error", fail);
-      request.on("close", () =>
-        fail(createUnreachableFault("the printer closed the connection without an answer")),
-      );
+      request.on("close", () => fail(new LineDropped()));
       request.on("upgrade", () =>
         fail(printerFault("the printer switched to another protocol", "never", "printer-garbled")),
       );
       request.on("continue", send);
       request.on("response", (response) => {
         response.on("error", fail);
-        readResponse(response, message.requestId, options.maxAnswerBytes ?? defaultMaxResponseBytes)
+        if (response.httpVersion === "1.0") call.habits.learn("no-chunks");
+        readResponse(response, options.maxAnswerBytes ?? defaultMaxResponseBytes)
           // If the printer reports success early, still wait until the whole document has been sent.
           .then(async (result) => {
             if (result.kind === "message" && isSuccess(result.message.code)) {
@@ -213,7 +254,7 @@ async function exchange(
           })
           .catch(fail);
       });
-      if (expectContinue) {
+      if (expectsContinue(call, options)) {
         request.flushHeaders();
         cleanups.push(options.clock.after(continueWaitMs, send));
       } else send();
@@ -222,6 +263,14 @@ async function exchange(
     for (const cleanup of cleanups) cleanup();
     socket.destroy();
   }
+}
+
+/** Node's parser of HTTP has codes that begin with `HPE_`. */
+function describeBrokenCall(error: unknown): Fault {
+  if (isFault(error)) return error;
+  return (error as NodeJS.ErrnoException | undefined)?.code?.startsWith("HPE_")
+    ? printerFault("the printer's answer is no HTTP", "later", "printer-garbled", error)
+    : new LineDropped(error);
 }
 
 async function sendBody(
@@ -235,7 +284,7 @@ async function sendBody(
   await write(head);
   let bytes = 0;
   for (let chunk = await next?.(); chunk !== undefined && !chunk.done; chunk = await next?.()) {
-    if (request.destroyed) throw createUnreachableFault("the connection to the printer broke");
+    if (request.destroyed) throw new LineDropped();
     if (chunk.value.length === 0) continue;
     await write(chunk.value);
     bytes += chunk.value.length;
@@ -244,12 +293,10 @@ async function sendBody(
   request.end();
 }
 
-async function readResponse(
-  response: IncomingMessage,
-  requestId: number,
-  maxBytes: number,
-): Promise<ExchangeResult> {
-  if (response.statusCode !== 200) return { kind: "http", status: response.statusCode ?? 0 };
+/** The request's id is not compared: the connection has no other request, and some printers answer with 0. */
+async function readResponse(response: IncomingMessage, maxBytes: number): Promise<ExchangeResult> {
+  const { statusCode: status = 0, headers } = response;
+  if (status !== 200) return { kind: "http", status, challenge: headers["www-authenticate"] };
   const reader = new MessageReader(maxBytes, "empty");
   try {
     for await (const chunk of response) {
@@ -258,8 +305,6 @@ async function readResponse(
       const { message } = decoded;
       if (message.version[0] !== 1 && message.version[0] !== 2)
         throw printerFault("the printer answered in an unknown version of IPP", "never", "printer-garbled");
-      if (message.requestId !== requestId)
-        throw printerFault("the printer answered another request", "later", "printer-garbled");
       return { kind: "message", message };
     }
   } catch (error) {
@@ -268,63 +313,4 @@ async function readResponse(
     throw error;
   }
   throw printerFault("the printer's answer ended too early", "later", "printer-garbled");
-}
-
-/** Connects to the printer. For a secure target, also completes TLS and checks the certificate. */
-async function connect(target: Target, options: IppCallOptions): Promise<Socket> {
-  const { host, port } = target;
-  const plain = connectPlain({ host, port, blockList: options.guard?.at(port) });
-  const socket = target.secure
-    ? connectTls({
-        socket: plain,
-        ...(isIP(host) === 0 ? { servername: host } : {}),
-        rejectUnauthorized: false,
-      })
-    : plain;
-  // Turn off Nagle's algorithm. The IPP attributes and the document are separate writes, and the second would
-  // otherwise wait for the ACK of the first. With delayed ACKs that takes 40 ms.
-  socket.setNoDelay(true);
-  try {
-    await waitUntilConnected(socket, target.secure ? "secureConnect" : "connect", options);
-    if (target.secure) {
-      const { fingerprint256 } = (socket as TLSSocket).getPeerCertificate();
-      if (!fingerprint256 || !(await options.accept(target.authority, fingerprint256))) {
-        throw printerFault(
-          "the printer shows another certificate than before",
-          "never",
-          "certificate-changed",
-        );
-      }
-    }
-    return socket;
-  } catch (error) {
-    socket.destroy();
-    throw error;
-  }
-}
-
-function waitUntilConnected(
-  socket: Socket,
-  event: "connect" | "secureConnect",
-  { clock, signal }: IppCallOptions,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const done = (error?: Fault): void => {
-      stopTimer();
-      signal.removeEventListener("abort", abort);
-      if (error === undefined) resolve();
-      else reject(error);
-    };
-    const abort = (): void => done(createUnreachableFault("the call was given up", signal.reason));
-    const stopTimer = clock.after(connectTimeoutMs, () =>
-      done(createUnreachableFault("the printer did not take the connection in time")),
-    );
-    socket.once(event, () => done());
-    // This listener is never removed, so that an error while no other listener is attached cannot crash the
-    // process.
-    socket.on("error", (error) => done(createUnreachableFault("the printer cannot be reached", error)));
-    socket.once("close", () => done(createUnreachableFault("the printer closed the connection")));
-    signal.addEventListener("abort", abort, { once: true });
-    if (signal.aborted) abort();
-  });
 }

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { PrinterName } from "#domain/ids.ts";
 import { type CountRange, countRange, paperOf } from "#domain/printers/lifetime-counter.ts";
-import { deviceOf } from "#domain/printers/printing.ts";
+import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
@@ -19,6 +19,7 @@ import type { PrinterDevice } from "./printers/drivers/driver-interface.ts";
 import { openTrust } from "./printers/drivers/ipp/certificate-pinning.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { PageCounts } from "./printers/hourly-counter-log.ts";
+import { withPassingTroubleWaitedOut } from "./printers/passing-trouble.ts";
 import { PrinterMonitor, type PrinterMonitorDeps } from "./printers/printer-monitor.ts";
 import { deriveSnmpUser } from "./printers/snmp/user.ts";
 import type { PrintingParts } from "./printing-parts.ts";
@@ -114,15 +115,25 @@ function buildDelivery(
       return evidence;
     },
   });
-  const taking = (device: PrinterDevice) =>
-    withPdfSupport(device, conversion, accounting.query({ name: "engines" }));
+  const readPrinter = (printer: PrinterName): Printer | undefined =>
+    accounting.query({ name: "printer", printer });
+  const taking = (device: PrinterDevice, printer: PrinterName): PrinterDevice =>
+    withPdfSupport(device, conversion, accounting.query({ name: "engines" }), {
+      habits: monitor.habits.at(printer, monitor.addressOf(printer)),
+      format: readPrinter(printer)?.format,
+    });
   const delivery = createDelivery({
     clock,
     log: log.child("delivery"),
     addressOf: (printer) => monitor.addressOf(printer),
-    deviceFor: (name, uri) =>
-      withCopyRounds(monitor.deviceFor(name, uri), () =>
-        accounting.query({ name: "printer", printer: name }),
+    deviceFor: (name, uri = monitor.addressOf(name)) =>
+      withCopyRounds(
+        withPassingTroubleWaitedOut(monitor.deviceFor(name, uri), {
+          clock,
+          silentSince: () => monitor.silentSince(name),
+        }),
+        () => readPrinter(name),
+        monitor.habits.at(name, uri),
       ),
     onProgress: (printer, progress) => monitor.recordProgress(printer, progress),
     record: {
@@ -144,7 +155,7 @@ function buildDelivery(
     runExclusive: (printer, signal, act) =>
       delivery.runExclusive(printer, signal, (device) =>
         pages.duringOwn(deviceOf({ uri: monitor.addressOf(printer) }), () =>
-          act(withOwnPagesRecorded(printer, taking(device))),
+          act(withOwnPagesRecorded(printer, taking(device, printer))),
         ),
       ),
   };

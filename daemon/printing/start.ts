@@ -29,6 +29,7 @@ import { Pools } from "./jobs/pool-release.ts";
 import { Releases } from "./jobs/release.ts";
 import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
 import { Reprints } from "./jobs/reprints.ts";
+import { withResending } from "./jobs/resending.ts";
 import { SmallWindows } from "./jobs/small-windows.ts";
 import { findHighestJobNumber, recoverSpool } from "./jobs/spool-recovery.ts";
 import { Stops, type StopsDeps } from "./jobs/stop-printing.ts";
@@ -89,7 +90,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const { conversion, ...printers } = await startPrinters(parts, spool);
   const { monitor, delivery } = printers;
   const documents = createDocuments(parts, spool);
-  const deliver = madeFor(
+  const deliverOnce = madeFor(
     delivery,
     conversion,
     {
@@ -105,8 +106,9 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     spool,
     clock,
     box,
-    deliver,
+    deliver: withResending({ accounting, habits: monitor.habits }, deliverOnce),
     monitor,
+    habits: monitor.habits,
     unconfirmed: await followUnconfirmedPrints(parts, spool, delivery),
     log: log.child("release"),
     isLeaving: (job: JobId) => deletions.has(job),

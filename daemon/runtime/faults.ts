@@ -38,6 +38,8 @@ interface FaultOptions {
   readonly retry: "now" | "later" | "never";
   readonly cause?: unknown;
   readonly trouble?: PrinterTrouble | undefined;
+  /** The printer's own reasons for its trouble, such as media-empty. */
+  readonly reasons?: readonly string[];
 }
 
 /** An error with a code, a retry hint and, for printers, the specific trouble. */
@@ -46,12 +48,14 @@ export class Fault extends Error {
   readonly code: FaultCode;
   readonly retry: "now" | "later" | "never";
   readonly trouble?: PrinterTrouble;
+  readonly reasons?: readonly string[];
 
-  constructor(code: FaultCode, message: string, { retry, cause, trouble }: FaultOptions) {
+  constructor(code: FaultCode, message: string, { retry, cause, trouble, reasons }: FaultOptions) {
     super(message, cause === undefined ? undefined : { cause });
     this.code = code;
     this.retry = retry;
     if (trouble !== undefined) this.trouble = trouble;
+    if (reasons !== undefined) this.reasons = reasons;
   }
 }
 

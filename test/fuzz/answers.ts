@@ -7,7 +7,6 @@ import { openMulticastDns } from "#printing/printers/discovery/browse.ts";
 import { Announcements } from "#printing/printers/discovery/records.ts";
 import {
   findJobByToken,
-  listIgnoredAttributes,
   readAnnouncedCapabilities,
   readFirstJob,
   readStatus,
@@ -83,11 +82,7 @@ const ipp: Protocol = {
   read(bytes) {
     try {
       const { message } = decode(bytes, 1024 * 1024);
-      const job = [
-        readFirstJob(message),
-        findJobByToken(message, "Q0123456789abcdef"),
-        listIgnoredAttributes(message),
-      ];
+      const job = [readFirstJob(message), findJobByToken(message, "Q0123456789abcdef")];
       return [readAnnouncedCapabilities(message, 1), readStatus(message), job];
     } catch (error) {
       if (error instanceof BadMessage) return undefined;

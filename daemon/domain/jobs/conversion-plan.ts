@@ -12,6 +12,7 @@ import {
   usualMargin,
   withKnownColor,
 } from "../printers/printer-capabilities.ts";
+import { withoutAvoidedFormats } from "../printers/printer-habits.ts";
 import {
   chooseDpi,
   chooseType,
@@ -159,6 +160,9 @@ export function planPrint(
   capabilities: Capabilities = defaultCapabilities,
   engines: readonly ConversionEngine[] = [],
 ): PrintPlan | MissingFeatures {
+  const preferred = withoutAvoidedFormats(capabilities);
+  const inPreferred = preferred && planPrint(requested, facts, format, preferred, engines);
+  if (inPreferred && !("lacks" in inPreferred)) return inPreferred;
   if (capabilities.colorUnknown && requested.color !== "color" && hasColorPages(facts, requested)) {
     // The printer may have colour, so the job costs the price of black only if it can be made grey.
     const inColor = withKnownColor(capabilities, true);

@@ -2,6 +2,7 @@
 // that it can stamp each side of the paper as it will be printed.
 
 import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
+import { withoutAvoidedFormats } from "../printers/printer-habits.ts";
 import {
   type ConversionEngine,
   type ConversionSpec,
@@ -24,6 +25,9 @@ export function planStampedPrint(
   engines: readonly ConversionEngine[] = [],
 ): StampedPrintPlan | undefined {
   if (!engines.includes("watermarks") || passThroughFormats.includes(format)) return undefined;
+  const preferred = withoutAvoidedFormats(capabilities);
+  const inPreferred = preferred && planStampedPrint(ticket, facts, format, preferred, engines);
+  if (inPreferred) return inPreferred;
   const plan = planConversion({ ticket, facts, format, able: withoutLayouts(capabilities) }, engines);
   if (!plan?.making || "lacks" in checkCollation(plan, capabilities)) return undefined;
   return { ...plan, making: plan.making, printerTicket: withoutCropping(plan.printerTicket) };

@@ -79,8 +79,12 @@ export function withKnownColor(capabilities: Capabilities, hasColor: boolean | u
 }
 
 /** Whether colour in a document could reach the paper. */
-export const mayPrintColor = ({ color, colorUnknown }: ColorSupport): boolean =>
-  color || colorUnknown === true;
+export const mayPrintColor = ({
+  color,
+  colorUnknown,
+  announced,
+}: ColorSupport & Pick<Capabilities, "announced">): boolean =>
+  color || colorUnknown === true || announced?.color === true;
 
 /**
  * Whether a printer is sure to print a colour document in grey when it is asked to. A print server is not,

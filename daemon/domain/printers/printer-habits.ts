@@ -1,6 +1,8 @@
 // What a printer was seen to refuse or ignore, whatever it announces, and what it can therefore be asked to do.
 // A habit is learnt from the printer's own answers or from the person who calibrates it, never from its name.
 import { defined } from "../defined.ts";
+import type { EvidenceProfile } from "../jobs/charges/page-count-evidence.ts";
+import { trustedCapabilities } from "./format-support.ts";
 import type { AnnouncedFeatures, Capabilities } from "./printer-capabilities.ts";
 
 /** In the order in which a printer's page lists them. */
@@ -10,6 +12,7 @@ export const namedHabits = [
   "needs-tls", // demands encryption at an ipp: address
   "old-tls", // encrypts only with TLS 1.0 or 1.1
   "no-chunks", // must be told a document's length beforehand
+  "no-expect", // refuses HTTP's question whether it is ready for a document
   "no-send-document", // lists Create-Job and Send-Document, and refuses one of them
   "plain-names", // refuses a user's name or a title that is long or not ASCII
   "ignores-copies",
@@ -47,6 +50,24 @@ export const changeHabits = (
   { learnt = [], forgotten = [] }: HabitChange,
 ): readonly Habit[] =>
   [...new Set([...habits.filter((habit) => !forgotten.includes(habit)), ...learnt])].slice(0, maxHabits);
+
+/** The habits of one printer, as its driver sees them. */
+export interface KnownHabits {
+  has(habit: Habit): boolean;
+  /** The habit holds at once, and is stored in the background. */
+  learn(habit: Habit): void;
+  forget(habit: Habit): void;
+}
+
+/** Habits of a device that is no printer yet, such as one that an operator's search has found. */
+export function createPassingHabits(known: readonly Habit[] = []): KnownHabits {
+  const habits = new Set(known);
+  return {
+    has: (habit) => habits.has(habit),
+    learn: (habit) => void habits.add(habit),
+    forget: (habit) => void habits.delete(habit),
+  };
+}
 
 /** What is known of a printer besides what it announces. */
 export interface Experience {
@@ -104,11 +125,23 @@ function narrowFormats(
   return { avoids: others, ...(others.length === formats.length ? { formats: [...formats, format] } : {}) };
 }
 
+/** Returns what a printer is asked to do by a print that follows these habits, which may not be stored yet. */
+export function capabilitiesWith(
+  printer:
+    | (Experience & { readonly capabilities?: Capabilities; readonly evidence?: EvidenceProfile })
+    | undefined,
+  habits?: readonly Habit[],
+): Capabilities | undefined {
+  const capabilities =
+    printer?.capabilities && applyHabits(printer.capabilities, { ...printer, ...defined({ habits }) });
+  return capabilities && trustedCapabilities({ ...printer, capabilities });
+}
+
 /** Says whether a printer announces two sides, or colour, and does not print so. */
 export const ignoresFeature = (capabilities: Capabilities, feature: "duplex" | "color"): boolean =>
   capabilities.announced?.[feature] === true && !capabilities[feature];
 
-export const isAvoided = ({ avoids }: Capabilities, format: string): boolean =>
+const isAvoided = ({ avoids }: Capabilities, format: string): boolean =>
   avoids?.includes(format.toLowerCase()) === true;
 
 /** Returns the capabilities without the formats that are avoided, or undefined if none is. */

@@ -1,10 +1,15 @@
-// Prints more copies than a printer supports in one job, by sending several printer jobs (rounds) one after
+// Prints more copies than a printer makes of one job, by sending several printer jobs (rounds) one after
 // the other. The printer's reports for the rounds are merged into one.
 
 import type { ReservationId } from "#domain/ids.ts";
-import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  type Evidence,
+  type EvidenceProfile,
+  judgeEvidence,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
-import { maxCopiesOf, trustedCapabilities } from "#domain/printers/format-support.ts";
+import { maxCopiesOf } from "#domain/printers/format-support.ts";
+import { capabilitiesWith, createPassingHabits, type KnownHabits } from "#domain/printers/printer-habits.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
@@ -39,13 +44,17 @@ interface Rounds {
  * Wraps a device so that orders beyond its copy limit are printed in rounds. `getPrinter` returns the
  * printer's record, or undefined if it was deleted.
  */
-export function withCopyRounds(device: PrinterDevice, getPrinter: () => Printer | undefined): PrinterDevice {
+export function withCopyRounds(
+  device: PrinterDevice,
+  getPrinter: () => Printer | undefined,
+  habits: KnownHabits = createPassingHabits(),
+): PrinterDevice {
   return {
     capabilities: (signal) => device.capabilities(signal),
     status: (signal) => device.status(signal),
-    print(order, watcher) {
+    async print(order, watcher) {
       const record = getPrinter();
-      const capabilities = trustedCapabilities(record);
+      const capabilities = capabilitiesWith(record, order.habits);
       // A file from a client's printer driver that is passed on unchanged cannot be given a copy count, so it
       // is sent once per copy.
       const maxCopies = order.original ? 1 : capabilities && maxCopiesOf(capabilities, order.format);
@@ -54,8 +63,13 @@ export function withCopyRounds(device: PrinterDevice, getPrinter: () => Printer 
       // If the box repeated the pages inside the document, the printer sees a single copy. The printer's page
       // count is then the total, and must not be multiplied by the number of copies.
       const isCountWhole = perCopy && order.repeated === true;
-      if (order.ticket.copies <= maxCopies && !isCountWhole) return device.print(order, watcher);
-      return printAll(device, order, watcher, { maxCopies, perCopy });
+      const rounds = planRounds(order, perCopy);
+      if (order.ticket.copies > maxCopies || isCountWhole)
+        return printAll(device, order, watcher, maxCopies, rounds);
+      const evidence = await device.print(order, watcher);
+      if (!hasMadeOneCopy(order, evidence, record?.evidence, habits)) return evidence;
+      habits.learn("ignores-copies");
+      return printAll(device, order, watcher, 1, addRound({ ...rounds, now: 1 }, evidence));
     },
     async recall(reference, handle, watcher) {
       const { rounds, own: driverHandle } = parseHandle(handle);
@@ -65,25 +79,48 @@ export function withCopyRounds(device: PrinterDevice, getPrinter: () => Printer 
   };
 }
 
+/** Says whether a printer that was asked for several copies has made one, by its own word or its proven count. */
+function hasMadeOneCopy(
+  { ticket, expected }: PrintOrder,
+  evidence: Evidence,
+  profile: EvidenceProfile | undefined,
+  habits: KnownHabits,
+): boolean {
+  if (ticket.copies === 1 || evidence.final !== "completed" || evidence.source !== "ipp") return false;
+  const sides = expected.impressions / ticket.copies;
+  const { impressions = 0, sheets = 0 } = evidence;
+  const sheetsInCopy = expected.duplex && profile?.countsSheets ? Math.ceil(sides / 2) : sides;
+  if (sheets > sheetsInCopy || impressions > sides + (sides % 2)) return false;
+  const verdict = judgeEvidence(evidence, expected, profile);
+  return (
+    !verdict.none && (habits.has("ignores-copies") || (verdict.verified && verdict.impressions === sides))
+  );
+}
+
+const planRounds = ({ ticket, expected }: PrintOrder, perCopy: boolean): Rounds => ({
+  done: 0,
+  now: 0,
+  ordered: ticket.copies,
+  priced: expected.copies,
+  sides: expected.impressions / ticket.copies,
+  impressions: 0,
+  sheets: 0,
+  ...(perCopy ? { perCopy } : {}),
+});
+
 async function printAll(
   device: PrinterDevice,
   order: PrintOrder,
   watcher: JobWatcher,
-  { maxCopies, perCopy }: { readonly maxCopies: number; readonly perCopy: boolean },
+  maxCopies: number,
+  before: Rounds,
 ): Promise<Evidence> {
-  const { copies: ordered } = order.ticket;
-  const { copies: priced, impressions } = order.expected;
-  let rounds: Rounds = {
-    done: 0,
-    now: 0,
-    ordered,
-    priced,
-    sides: impressions / ordered,
-    impressions: 0,
-    sheets: 0,
-    ...(perCopy ? { perCopy } : {}),
-  };
+  const { ordered } = before;
+  let rounds = before;
+  let source: Evidence["source"] = "ipp";
   for (;;) {
+    if (rounds.done > 0 && watcher.signal.aborted)
+      return mergeEvidence(rounds, { source, final: "canceled", sent: false });
     // Split evenly: with a limit of 99, 120 copies become 60 and 60.
     const remainingCopies = ordered - rounds.done;
     // Give each printer job its own reference, which becomes part of the job's name at the printer. On
@@ -100,8 +137,7 @@ async function printAll(
     if (evidence.final !== "completed" || rounds.done + rounds.now === ordered)
       return mergeEvidence(rounds, evidence);
     rounds = addRound(rounds, evidence);
-    if (watcher.signal.aborted)
-      return mergeEvidence(rounds, { source: evidence.source, final: "canceled", sent: false });
+    source = evidence.source;
   }
 }
 
@@ -115,12 +151,16 @@ async function printRound(
   const copies = (order.expected.copies / ordered) * now;
   const ticket: Ticket = { ...order.ticket, copies: now };
   const printedSides = done * sides;
+  const started = (handle: string): Promise<void> =>
+    watcher.started(`${roundsPrefix}${JSON.stringify(rounds)}\n${handle}`);
   try {
     return await device.print(
       { ...order, reference, ticket, expected: { ...order.expected, impressions: sides * now, copies } },
       {
         ...watcher,
-        started: (handle) => watcher.started(`${roundsPrefix}${JSON.stringify(rounds)}\n${handle}`),
+        started,
+        // Earlier rounds have printed, so only the driver's own part of the handle is taken back.
+        ...(done === 0 ? {} : { refused: () => started("") }),
         progress: ({ impressions, ...progress }) =>
           watcher.progress({
             ...progress,
@@ -133,7 +173,12 @@ async function printRound(
   } catch (error) {
     if (done === 0 || !isFault(error)) throw error;
     // Earlier rounds have printed, so report a partial result instead of throwing.
-    return { source: "quote", final: "aborted", sent: false, reasons: [error.trouble ?? error.code] };
+    return {
+      source: "quote",
+      final: "aborted",
+      sent: false,
+      reasons: [...(error.reasons ?? []), error.trouble ?? error.code],
+    };
   }
 }
 
@@ -150,7 +195,10 @@ function parseHandle(handle: string | undefined): {
 } {
   const end = handle?.startsWith(roundsPrefix) ? handle.indexOf("\n") : -1;
   if (handle === undefined || end < 0) return { own: handle };
-  return { rounds: JSON.parse(handle.slice(roundsPrefix.length, end)) as Rounds, own: handle.slice(end + 1) };
+  return {
+    rounds: JSON.parse(handle.slice(roundsPrefix.length, end)) as Rounds,
+    own: handle.slice(end + 1) || undefined,
+  };
 }
 
 /**
@@ -182,7 +230,8 @@ function mergeEvidence(rounds: Rounds, last: Evidence): Evidence {
     // A restart interrupted a print that was split into several printer jobs. The remaining ones are not
     // sent, so report it as aborted.
     if (!isLast) return { ...rest, final: "aborted", impressions, sheets };
-    if (!isCounted) return last;
+    // A count of 0 would be taken for that of all rounds.
+    if (!isCounted) return rounds.done === 0 ? last : rest;
     const copies = rounds.perCopy ? (rounds.priced ?? rounds.ordered) : 1;
     // This printer's count for a completed job is read as pages per copy. A total that is not a multiple of
     // the number of copies cannot be stated that way. So report the job as aborted, because the counts of an

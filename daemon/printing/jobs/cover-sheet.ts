@@ -18,7 +18,7 @@ export interface CoverSheetDeps {
   /** The site's time zone; defaults to the box's. */
   readonly zone?: string | undefined;
   /** Wraps a printer that does not accept PDF so that it does. */
-  readonly taking: (device: PrinterDevice) => PrinterDevice;
+  readonly taking: (device: PrinterDevice, printer: PrinterName) => PrinterDevice;
   /** Reports pages that the box printed for its own purposes, and that no job's ledger row accounts for. */
   readonly own: (printer: PrinterName, pages: number) => void;
   readonly clock: Clock;
@@ -83,7 +83,7 @@ export function createCoverSheets({
       hanging.reject(printerFault("the driver does not end", "later")),
     );
     try {
-      const printing = withPdfSupport(device).print(
+      const printing = withPdfSupport(device, printer).print(
         {
           reference: `cover.${id}` as ReservationId,
           title: "Quoin",

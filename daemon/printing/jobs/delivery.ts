@@ -59,12 +59,14 @@ export interface DeliveryObserver {
   readonly signal: AbortSignal;
   /** Aborts when the user leaves the terminal. Omitted if no terminal is involved. */
   readonly left?: AbortSignal;
+  /** Called with the format in which the document goes to the printer. */
+  readonly sending?: (format: string) => void;
 }
 
 export interface Delivery {
   /**
-   * Prints a document and returns a report of what was printed. Throws only if nothing was sent: Fault
-   * printer-failed or overloaded, or an error from writing the delivery record.
+   * Prints a document and returns a report of what was printed. Throws only if nothing was sent, or the printer
+   * refused it without a page: Fault printer-failed or overloaded, or an error from writing the delivery record.
    */
   deliver(
     order: PrintOrder,
@@ -119,47 +121,63 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
     deps.onProgress?.(printer, progress);
   };
 
+  const send: Delivery["deliver"] = async (order, job, reservation, observer) => {
+    const { printer } = reservation;
+    const uri = deps.addressOf(printer);
+    const device = deviceFor(printer, uri);
+    const { firstBatch } = order;
+    const file = firstPartOf(job.id);
+    if (!firstBatch) await deps.cover?.print(job.id, device, printer, observer.signal);
+    const recordSending = (): Promise<void> =>
+      record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch }) });
+    await recordSending();
+    observer.sending?.(order.format);
+    const guard = { pulled: false, over: false };
+    const guarded = { ...order, document: () => trackDocumentReads(order, guard) };
+    const started = (handle: string): Promise<void> => record.handle(file, handle);
+    const refused = async (): Promise<void> => {
+      guard.pulled = false;
+      await recordSending();
+    };
+    const run: DriverCall = (watcher) =>
+      device.print(guarded, { ...watcher, started, refused }).catch((error: unknown) => {
+        if (!guard.pulled) throw error;
+        log.error("printer driver failed after bytes were sent", { error, job: job.id, printer });
+        return unknownOutcome("driver-failed");
+      });
+    const evidence = await supervise(deps, limits, order.expected, observer, printer, run).finally(() => {
+      guard.over = true;
+    });
+    if (judgeEvidence(evidence, order.expected, undefined).impressions > 0)
+      deps.cover?.followed(job.id, printer);
+    return evidence;
+  };
+
   return {
-    deliver(order, job, reservation, observer) {
+    async deliver(order, job, reservation, observer) {
       const { printer } = reservation;
       const { waiting, begun } = standstills.wait(printer, observer.progress);
-      const print = async (): Promise<Evidence> => {
-        begun();
-        const uri = deps.addressOf(printer);
-        const device = deviceFor(printer, uri);
-        const { firstBatch } = order;
-        const file = firstPartOf(job.id);
-        if (!firstBatch) await deps.cover?.print(job.id, device, printer, observer.signal);
-        await record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch }) });
-        const guard = { pulled: false, over: false };
-        const guarded = { ...order, document: () => trackDocumentReads(order, guard) };
-        const started = (handle: string): Promise<void> => record.handle(file, handle);
-        const run: DriverCall = (watcher) =>
-          device.print(guarded, { ...watcher, started }).catch((error: unknown) => {
-            if (!guard.pulled) throw error;
-            log.error("printer driver failed after bytes were sent", { error, job: job.id, printer });
-            return unknownOutcome("driver-failed");
-          });
-        const onProgress = (update: Progress): void => {
-          noteProgress(printer, update);
-          observer.progress(update);
-        };
-        const evidence = await supervise(
-          deps,
-          limits,
-          order.expected,
-          { ...observer, progress: onProgress },
-          printer,
-          run,
-        ).finally(() => {
-          guard.over = true;
-          noteProgress(printer, undefined);
-        });
-        if (judgeEvidence(evidence, order.expected, undefined).impressions > 0)
-          deps.cover?.followed(job.id, printer);
-        return evidence;
+      const held = Promise.withResolvers<void>();
+      let hasPrinter = true;
+      const leavePrinter = (): void => {
+        if (hasPrinter) noteProgress(printer, undefined);
+        hasPrinter = false;
+        held.resolve();
       };
-      return queues.runExclusive(printer, observer.signal, waiting, print, job.id).finally(begun);
+      // A job that the printer holds back lets the next one pass, and is watched on.
+      const progress = (update: Progress): void => {
+        if (update.held) leavePrinter();
+        else if (hasPrinter) noteProgress(printer, update);
+        observer.progress(update);
+      };
+      const takeTurn = async (): Promise<{ readonly printing: Promise<Evidence> }> => {
+        begun();
+        const printing = send(order, job, reservation, { ...observer, progress }).finally(leavePrinter);
+        await Promise.race([printing, held.promise]);
+        return { printing };
+      };
+      return (await queues.runExclusive(printer, observer.signal, waiting, takeTurn, job.id).finally(begun))
+        .printing;
     },
 
     async recall(reservation, handle, uri, stop) {
@@ -274,7 +292,7 @@ async function supervise(
     }
     if (next.do === "offer") {
       watch = { ...watch, offered: true };
-      observer.progress({ ...latest, state: "stopped", mayStop: true });
+      observer.progress({ ...latest, mayStop: true });
       step();
       return;
     }

@@ -27,6 +27,7 @@ import { withoutDomain } from "../printers/drivers/printer-text.ts";
 import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { ApprovalRequest } from "./approval-request.ts";
 import { batchReferenceOf, printBatches } from "./batches.ts";
+import type { DeliveryObserver } from "./delivery.ts";
 import { DocumentOrder } from "./document-order.ts";
 import { handleRefusal, tellOfConfirmedJob } from "./refused-release.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
@@ -96,7 +97,7 @@ export type Deliver = (
   order: PrintOrder & { readonly format: DocumentFormat },
   job: Job,
   reservation: Reservation,
-  controls: { progress: (progress: Progress) => void; signal: AbortSignal; left: AbortSignal },
+  controls: DeliveryObserver & { readonly left: AbortSignal },
 ) => Promise<Evidence>;
 
 export interface ReleaseSpool {
@@ -386,10 +387,10 @@ export class Releases {
           const order = { ...this.#orderFor(job, batch, document, firstBatch), ...defined({ checkDevice }) };
           return await this.#deps.deliver(order, job, batch, { ...controls, progress });
         } catch (error) {
-          // Delivery throws only if nothing was sent (delivery.ts), so nothing can have printed.
+          // Delivery throws only if nothing can have printed (delivery.ts).
           this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
-          const reason = stopOf() ? canceledByUserReason : failureReasonOf(error);
-          return { source: "quote", final: "aborted", sent: false, reasons: [reason] };
+          const reasons = stopOf() ? [canceledByUserReason] : failureReasonsOf(error);
+          return { source: "quote", final: "aborted", sent: false, reasons };
         }
       },
     );
@@ -453,4 +454,5 @@ export class Releases {
   }
 }
 
-const failureReasonOf = (error: unknown): string => (isFault(error) ? (error.trouble ?? error.code) : "bug");
+const failureReasonsOf = (error: unknown): readonly string[] =>
+  isFault(error) ? [...(error.reasons ?? []), error.trouble ?? error.code] : ["bug"];

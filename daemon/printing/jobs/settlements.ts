@@ -1,6 +1,7 @@
 // Commits the charge of a print, and cleans up what the print left in the spool.
 import type { Accounting } from "#accounting.ts";
 import type { JobId } from "#domain/ids.ts";
+import { listHabitsShown, withIgnoredOptions } from "#domain/jobs/charges/ignored-options.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
@@ -9,6 +10,7 @@ import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
+import type { HabitBook } from "../printers/habit-book.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 import type { UnconfirmedPrints } from "./unconfirmed-prints.ts";
 
@@ -17,6 +19,7 @@ export interface SettlementDeps {
   readonly spool: { clearDelivery(id: JobId): Promise<void> };
   readonly documents?: Pick<RemoteDocuments, "leave">;
   readonly unconfirmed?: Pick<UnconfirmedPrints, "remember">;
+  readonly habits?: Pick<HabitBook, "of" | "learn">;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -39,7 +42,8 @@ export class Settlements {
    * Commits the charge for a print attempt, retrying until the store responds, and cleans up what the attempt
    * left in the spool.
    */
-  async settle(job: JobId, reservation: Reservation, evidence: Evidence): Promise<SettlementAnswer> {
+  async settle(job: JobId, reservation: Reservation, reported: Evidence): Promise<SettlementAnswer> {
+    const evidence = this.#addIgnoredOptions(job, reservation, reported);
     await this.#deps.unconfirmed?.remember(reservation, evidence);
     const settled = await this.#commitSettlement(reservation, evidence);
     await this.#removeForeignDocument(job);
@@ -51,6 +55,16 @@ export class Settlements {
         .clearDelivery(firstPartOf(job))
         .catch((error: unknown) => this.#deps.log.warn("delivery record not cleared", { error, job }));
     return settled;
+  }
+
+  #addIgnoredOptions(id: JobId, reservation: Reservation, evidence: Evidence): Evidence {
+    const { accounting, habits } = this.#deps;
+    if (!habits) return evidence;
+    const { printer, ticket } = reservation;
+    const profile = accounting.query({ name: "printer", printer })?.evidence;
+    const asked = accounting.query({ name: "job", id })?.ticket ?? ticket;
+    void habits.learn(printer, listHabitsShown(reservation, evidence, profile));
+    return withIgnoredOptions(evidence, reservation, asked, { habits: habits.of(printer), profile });
   }
 
   /** Destroys the local copy of another box's document. If that fails, the next start destroys it. */

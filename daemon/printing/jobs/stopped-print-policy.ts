@@ -59,13 +59,16 @@ export const startDeliveryWatch = (
   left: false,
 });
 
+/** Says whether the printer has stopped during the print, or has a trouble that keeps it from taking the print. */
+export const isAtStandstill = ({ state, reasons }: Progress): boolean =>
+  state === "stopped" || (state === "waiting" && reasons !== undefined);
+
 /**
  * Updates the state of a watched print with the printer's latest progress. When a stopped printer resumes,
  * the time of the stop is forgotten, so that the next stop is timed from zero.
  */
 export function applyProgress(watch: DeliveryWatch, progress: Progress, now: number): DeliveryWatch {
-  if (progress.state === "stopped")
-    return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
+  if (isAtStandstill(progress)) return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
   if (watch.stoppedAt === undefined) return watch;
   const { stoppedAt: _, ...moving } = watch;
   return { ...moving, offered: false };

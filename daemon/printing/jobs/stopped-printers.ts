@@ -1,6 +1,7 @@
 // Tells the jobs waiting at a stopped printer why it is stopped, and again whenever the reasons change.
 import type { PrinterName } from "#domain/ids.ts";
 import type { Progress } from "../printers/drivers/driver-interface.ts";
+import { isAtStandstill } from "./stopped-print-policy.ts";
 
 export interface StoppedPrinters {
   /** Records the progress of the printer's current job; pass undefined when that job ends. */
@@ -26,7 +27,7 @@ export function createStoppedPrinters(): StoppedPrinters {
   return {
     note(printer, running) {
       const before = stopped.get(printer);
-      const reasons = running?.state === "stopped" ? (running.reasons ?? noReasons) : undefined;
+      const reasons = running && isAtStandstill(running) ? (running.reasons ?? noReasons) : undefined;
       if (reasons === undefined) stopped.delete(printer);
       else stopped.set(printer, reasons);
       if (before?.join() !== reasons?.join()) for (const notify of waiters.get(printer) ?? []) notify();

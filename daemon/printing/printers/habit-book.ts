@@ -2,7 +2,13 @@
 // during an outage or an update, stays in this box's memory and is saved at a later poll.
 import type { Accounting } from "#accounting.ts";
 import type { BoxId, PrinterName } from "#domain/ids.ts";
-import { changeHabits, type Habit, type HabitChange } from "#domain/printers/printer-habits.ts";
+import {
+  changeHabits,
+  createPassingHabits,
+  type Habit,
+  type HabitChange,
+  type KnownHabits,
+} from "#domain/printers/printer-habits.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -12,24 +18,6 @@ interface HabitBookDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly log: Pick<Log, "info">;
-}
-
-/** The habits of one printer, as its driver sees them. */
-export interface KnownHabits {
-  has(habit: Habit): boolean;
-  /** The habit holds at once, and is stored in the background. */
-  learn(habit: Habit): void;
-  forget(habit: Habit): void;
-}
-
-/** Habits of a device that is no printer yet, such as one that an operator's search has found. */
-export function createPassingHabits(known: readonly Habit[] = []): KnownHabits {
-  const habits = new Set(known);
-  return {
-    has: (habit) => habits.has(habit),
-    learn: (habit) => void habits.add(habit),
-    forget: (habit) => void habits.delete(habit),
-  };
 }
 
 interface UnsavedChange extends Required<HabitChange> {

@@ -17,7 +17,7 @@ import type { Supply } from "#domain/printers/printer-supply.ts";
 import { deviceOf, type Printer, type PrinterLogin, type SnmpReader } from "#domain/printers/printing.ts";
 import { isPrinterWorking } from "#domain/printers/state-reasons.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { authorityOf } from "#ipp-protocol/client.ts";
+import { authorityOf } from "#ipp-protocol/connection.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { isFault, type PrinterTrouble, printerFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -90,6 +90,8 @@ export class PrinterMonitor {
   /** `settings` is a text of all that the driver was opened with. */
   readonly #devices = new Map<PrinterName, { readonly settings: string; readonly device: PrinterDevice }>();
   readonly #conditions = new Map<PrinterName, PrinterCondition>();
+  /** When each printer that does not answer first failed to (monotonic ms). */
+  readonly #silentSince = new Map<PrinterName, number>();
   readonly #listeners = new Set<() => void>();
   /** When each printer's capabilities were last fetched since the box started (monotonic ms). */
   readonly #probedAt = new Map<PrinterName, number>();
@@ -321,6 +323,12 @@ export class PrinterMonitor {
     return isOut ? { ...this.#seen(name), state: "stopped", reasons: ["paused"] } : this.#seen(name);
   }
 
+  /** Says since when a printer has not answered (monotonic ms). One that never has counts as silent for ever. */
+  silentSince(name: PrinterName): number | undefined {
+    const hasAnswered = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
+    return hasAnswered ? this.#silentSince.get(name) : Number.NEGATIVE_INFINITY;
+  }
+
   #seen(name: PrinterName): PrinterCondition {
     return this.#conditions.get(name) ?? { name, state: "unknown", reasons: [] };
   }
@@ -339,6 +347,9 @@ export class PrinterMonitor {
     const before = this.#seen(update.name);
     const merged = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...update };
     this.#conditions.set(update.name, merged);
+    if (merged.state !== "unreachable" || merged.reasons.length > 0) this.#silentSince.delete(update.name);
+    else
+      this.#silentSince.set(update.name, this.#silentSince.get(update.name) ?? this.#deps.clock.monotonic());
     const sameSupplies =
       JSON.stringify([merged.supplies, merged.paperLevels, merged.snmp]) ===
       JSON.stringify([before.supplies, before.paperLevels, before.snmp]);

@@ -19,12 +19,14 @@ import { findInterruption, type Interruption } from "../job-rest.ts";
 import { hasBlankBacks, toBilledFacts } from "../options/blank-backs.ts";
 import { splitIntoBatches } from "../options/output-order.ts";
 import { isLarge } from "../paper/paper-size.ts";
+import { findTicketAsPrinted } from "./ignored-options.ts";
 import { maxExplainedCount } from "./overrun.ts";
 import {
   type CountingProfile,
   type Evidence,
   type ExpectedPages,
   judgeEvidence,
+  printedNothingReason,
   type ReviewReason,
   type Verdict,
 } from "./page-count-evidence.ts";
@@ -192,17 +194,27 @@ export function computeSettlement(
   counting: CountingProfile | undefined,
 ): Settlement {
   const { facts } = reservation;
-  const expected = expectedPagesOf(reservation);
+  const ticket = findTicketAsPrinted(reservation, reported);
+  const asPrinted = ticket ? { ...reservation, ticket } : reservation;
+  const expected = expectedPagesOf(asPrinted);
   const { large = 0 } = expected;
-  const { verdict: counted, evidence } = judgeBatches(reservation, reported, counting);
+  const { verdict: counted, evidence: judged } = judgeBatches(asPrinted, reported, counting);
+  const evidence: Evidence =
+    counted.none && judged.final === "completed"
+      ? { ...judged, final: "aborted", reasons: [printedNothingReason] }
+      : judged;
   const interruption = findInterruption(reservation, evidence, counted);
   // A sheet that lacks its back is printed again with the rest, and is paid then.
   const verdict = { ...counted, impressions: interruption?.printed ?? counted.impressions };
   // Unless that is proven, it is unknown which sides were printed if the job has several copies, or if it has
   // A3 sides and the printer's count is unverified. The user then pays as if the cheapest sides had been printed.
   const orderKnown = interruption?.isProven || (expected.copies === 1 && (verdict.verified || large === 0));
-  const { quote, offered } = pricePrintedSides(reservation, verdict.impressions, orderKnown);
-  const { total, lines, impressionsColor, sheets } = quote;
+  const printed = pricePrintedSides(asPrinted, verdict.impressions, orderKnown);
+  const shown = ticket ? pricePrintedSides(reservation, verdict.impressions, orderKnown) : printed;
+  // What came out is paid, but never above the price that its owner had accepted.
+  const { quote, offered } = printed.quote.total <= shown.quote.total ? printed : shown;
+  const { total, lines } = quote;
+  const { impressionsColor, sheets } = printed.quote;
   const listed = money(total + offered.amount);
   const use = quotaUseOf({ impressions: verdict.impressions, impressionsColor, sheets, total: listed });
   return {

@@ -45,6 +45,17 @@ export const endUntoldReason = "job-end-untold";
 /** A printer that counts has completed the job without a page. */
 export const printedNothingReason = "printer-printed-nothing";
 
+/** The printer cannot read the document in the format that it was sent. */
+export const rejectedReason = "printer-rejects-document";
+/** The printer kept the job back, and had not begun it. */
+export const heldReason = "printer-holds-job";
+
+/** Adds reasons to the evidence, each once. */
+export function withReasons(evidence: Evidence, added: readonly string[]): Evidence {
+  const reasons = [...new Set([...(evidence.reasons ?? []), ...added])];
+  return reasons.length > 0 ? { ...evidence, reasons } : evidence;
+}
+
 /** What is known of a print whose box was declared dead. Its owner says from which page it goes on. */
 export const lostBoxEvidence: Evidence = {
   source: "quote",
@@ -126,6 +137,23 @@ export type ReviewReason =
   | ("printer-lost" | "never-confirmed" | "may-come-out");
 
 /**
+ * Says whether the printer itself has shown that it made no page of a job, calibrated or not: it gave the job back
+ * unbegun, or rejected its document or its account at a count of 0. A completed job's count of 0 is believed only if calibration has shown that
+ * this counter works.
+ */
+export function madeNoPage(evidence: Evidence, counting: CountingProfile | undefined): boolean {
+  const { final, source, impressions, sheets, reasons = [] } = evidence;
+  if (impressions || sheets) return false;
+  if (final === "canceled" && reasons.includes(heldReason)) return true;
+  if ((impressions ?? sheets) !== 0 || counting === "none") return false;
+  if (final === "aborted")
+    return reasons.some((reason) => reason === rejectedReason || reason.startsWith("account-"));
+  // With `queued-in-device`, a gateway says that it knows nothing of the job's end (RFC 8011 §5.3.8).
+  const isCounted = source === "ipp" && counting?.source === "ipp" && !reasons.includes("queued-in-device");
+  return final === "completed" && isCounted;
+}
+
+/**
  * Decides how many impressions to charge. Without a count, a completed job is charged as quoted but
  * unverified, and a stopped job is not charged but flagged for review.
  */
@@ -134,7 +162,7 @@ export function judgeEvidence(
   expected: ExpectedPages,
   counting: CountingProfile | undefined,
 ): Verdict {
-  if (!evidence.sent) return { impressions: 0, verified: true, none: true };
+  if (!evidence.sent || madeNoPage(evidence, counting)) return { impressions: 0, verified: true, none: true };
   // The calibration measured the printer's per-job page count. It does not apply to the SNMP lifetime
   // counter, which may count differently.
   const isOtherCounter =
@@ -171,7 +199,9 @@ export function judgeEvidence(
       none: false,
       review: evidence.keeps ? "may-come-out" : "never-confirmed",
     };
-  if (evidence.final === "completed" && impressions < expected.impressions)
+  // Large sides that may have been counted twice leave open how many came out.
+  const isUnsure = !counted.exact && counted.sides < counted.shown && Boolean(expected.large);
+  if (impressions < expected.impressions && (evidence.final === "completed" || isUnsure))
     return { impressions, verified, none: false, review: "fewer-than-sent" };
   return { impressions, verified, none: counted.shown === 0 };
 }
@@ -179,10 +209,14 @@ export function judgeEvidence(
 /**
  * Whether it is normal for this printer to complete a job without a page count, so that the job need not be
  * flagged for review. It is normal for printers read by their lifetime counter, which is unusable while
- * someone else makes copies.
+ * someone else makes copies, and for those that tell no job's end.
  */
-const isMissingCountNormal = ({ source }: Evidence, counting: CountingProfile | undefined): boolean =>
-  counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp";
+const isMissingCountNormal = (
+  { source, reasons }: Evidence,
+  counting: CountingProfile | undefined,
+): boolean =>
+  reasons?.includes(endUntoldReason) ||
+  (counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp");
 
 interface CountEvidence {
   /** Count as the printer reports it. */
@@ -231,7 +265,7 @@ function interpretCount(
 
 function computeProvenSides(
   reported: number,
-  { source, final }: Evidence,
+  { source, final, sheets = 0 }: Evidence,
   expected: ExpectedPages,
   profile: Pick<EvidenceProfile, "perCopy" | "countsBlankBacks"> | undefined,
 ): CountEvidence {
@@ -252,8 +286,9 @@ function computeProvenSides(
   if (whole) return { shown: reported, sides: expected.impressions, exact: true };
   if (large === 0)
     return { shown: reported, sides: withoutBlanks(all, expected, blanks), exact: isCopyKnown };
-  // In a partial job, each A3 side may have been counted twice.
-  const minSides = completed ? all : countFewestSides(all, large + backs);
+  // In a partial job, each A3 side may have been counted twice. A sheet in IPP is one piece of paper of any size.
+  const sheetsOut = source === "ipp" ? Math.min(sheets, all) : 0;
+  const minSides = completed ? all : Math.max(sheetsOut, countFewestSides(all, large + backs));
   return { shown: reported, sides: withoutBlanks(minSides, expected, blanks), exact: false };
 }
 

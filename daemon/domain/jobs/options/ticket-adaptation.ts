@@ -1,6 +1,7 @@
 // Adapts a ticket to a printer's colour, sides and paper, and lists the options that are lost.
 import { defined } from "#domain/defined.ts";
 import { type Capabilities, defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
+import { ignoresFeature } from "#domain/printers/printer-habits.ts";
 import {
   type DocumentFormat,
   impressionsInCopy,
@@ -14,13 +15,14 @@ import {
 import { driverOmissions } from "../driver-file.ts";
 import { findSpecialPaper } from "../paper/page-fitting.ts";
 import { chooseSubstitutePaper, takesMedia } from "../paper/paper-choice.ts";
-import { dimensionsOf, isSameSize, mediaSize, sizeOfMedia } from "../paper/paper-size.ts";
+import { dimensionsOf, isSameSize, mediaSize, sizeOfMedia, usualPapers } from "../paper/paper-size.ts";
 import { paperInTray } from "./print-options.ts";
 
 /**
  * Adapts a job's print settings (its ticket) to a printer. On a monochrome printer the job is printed and
  * charged in black. Many clients always request colour and duplex. So colour is dropped if all pages are
- * black, and duplex is dropped if there is only one page.
+ * black, and duplex is dropped if there is only one page. Both are dropped at a printer that announces and ignores
+ * them, since computers go on asking for what they were once offered.
  */
 export function adaptTicketToPrinter(
   ticket: Ticket,
@@ -34,15 +36,18 @@ export function adaptTicketToPrinter(
   const media =
     (requestedMedia === undefined ? inTray.media : undefined) ??
     preferLoadedPaper(chooseMediaToSend(requestedMedia, pages, capabilities), pages, capabilities);
-  const wantsColor = ticket.color === "color" && hasColorPages(facts, ticket);
+  const wantsColor =
+    ticket.color === "color" && hasColorPages(facts, ticket) && !ignoresFeature(capabilities, "color");
+  const wantsTwoSides =
+    impressionsInCopy(facts, ticket) > 1 &&
+    facts.ownSides !== ticket.sides &&
+    !ignoresFeature(capabilities, "duplex");
   return {
     ...rest,
     ...defined({ media, paperType: ticket.paperType ?? inTray.paperType }),
     ...(uncollated && hasOrderOfCopies(ticket, facts) ? { uncollated } : {}),
     ...(capabilities.color || wantsColor ? {} : { color: "monochrome" }),
-    ...(capabilities.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides)
-      ? {}
-      : { sides: "one-sided" }),
+    ...(capabilities.duplex || wantsTwoSides ? {} : { sides: "one-sided" }),
   };
 }
 
@@ -50,16 +55,21 @@ export function adaptTicketToPrinter(
 export const hasColorPages = (facts: PackedFacts, ticket: Ticket): boolean =>
   pagesOf(facts, ticket).some(({ color }) => color);
 
+/** Whether a ticket leaves the tray and the kind of paper to the printer, and names no unusual size. */
+export const isOnPlainPaper = ({ tray, paperType, media }: Ticket): boolean =>
+  tray === undefined && paperType === undefined && (media === undefined || usualPapers.includes(media));
+
 /** Copies of a single sheet come out the same, collated or not. */
 const hasOrderOfCopies = (ticket: Ticket, facts: PackedFacts): boolean =>
   ticket.copies > 1 && impressionsInCopy(facts, ticket) > (ticket.sides === "one-sided" ? 1 : 2);
 
 /**
- * Ways in which a print can differ from the request: black instead of colour, other paper, or the printer's
+ * Ways in which a print can differ from the request: black instead of colour, one side, other paper, or the printer's
  * own orientation, scaling or collation. They are shown as warnings and never refuse a job.
  */
 export const omittedOptions = [
   "color",
+  "sides",
   "a3",
   "on-a4",
   "on-letter",
@@ -85,8 +95,13 @@ export function listOmittedOptions(
   const requestedPages = tallyOfCopy(facts, ticket);
   const printedPages = tallyOfCopy(facts, adapted);
   const color = requestedPages.some((each) => each.color) && !printedPages.some((each) => each.color);
+  const sides =
+    ignoresFeature(capabilities, "duplex") &&
+    adapted.sides !== ticket.sides &&
+    impressionsInCopy(facts, ticket) > 1;
   return [
     ...(color ? (["color"] as const) : []),
+    ...(sides ? (["sides"] as const) : []),
     ...listPaperOmissions(ticket.media, requestedPages, adapted.media),
     ...listLayoutOmissions(adapted, facts, capabilities, format),
   ];

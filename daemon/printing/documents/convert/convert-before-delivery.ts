@@ -12,7 +12,7 @@ import {
   planPrint,
 } from "#domain/jobs/conversion-plan.ts";
 import { copiesOf, passThroughFormats } from "#domain/jobs/document.ts";
-import { trustedCapabilities } from "#domain/printers/format-support.ts";
+import { capabilitiesWith } from "#domain/printers/printer-habits.ts";
 import type { Delivery } from "#printing/jobs/delivery.ts";
 import type { Deliver } from "#printing/jobs/release.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
@@ -88,7 +88,7 @@ export function withConversion(
   return (order, ...rest) => {
     const [, reservation, { signal }] = rest;
     const { ticket, facts, printer } = reservation;
-    const capabilities = trustedCapabilities(accounting.query({ name: "printer", printer }));
+    const capabilities = capabilitiesWith(accounting.query({ name: "printer", printer }), order.habits);
     const plan = planPrint(ticket, facts, order.format, capabilities, accounting.query({ name: "engines" }));
     if (!("lacks" in plan) && passThroughFormats.includes(order.format))
       return rewriteAndDeliver(plan, order, ...rest);

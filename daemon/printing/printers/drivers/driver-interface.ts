@@ -9,6 +9,7 @@ import type { AccountingCode } from "#domain/printers/accounting-code.ts";
 import type { SeenDevice } from "#domain/printers/device-identity.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Habit } from "#domain/printers/printer-habits.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
 import type { LifeCount } from "#domain/printers/printing.ts";
 import type { Attribute, Message } from "#ipp-protocol/message.ts";
@@ -58,6 +59,8 @@ export interface PrintOrder {
   readonly expected: ExpectedPages;
   /** For the second batch of a job's rest: the printer's report of the first, for the delivery record. */
   readonly firstBatch?: Evidence;
+  /** The printer's habits as this print must follow them, with the formats in which it rejected this document. */
+  readonly habits?: readonly Habit[];
   /** The box has written every copy into the document. */
   readonly repeated?: true;
   /**
@@ -86,15 +89,15 @@ export interface PrintOrder {
 }
 
 export interface Progress {
-  /** `waiting` means that another job is using the printer. */
+  /** `waiting` means that the printer has no job of this print yet, because it is in use or in trouble. */
   readonly state: "waiting" | "sending" | "printing" | "stopped";
   /** Impressions printed so far, according to the device. */
   readonly impressions?: number;
   /** Why the printer has stopped, during this job or the one before it. */
   readonly reasons?: readonly string[];
   /**
-   * While waiting: the number of this box's jobs ahead. Absent if the printer is busy with another sender's
-   * job.
+   * While waiting: the number of this box's jobs ahead. Absent if this job is the first, and the printer
+   * does not take it yet.
    */
   readonly ahead?: number;
   /**
@@ -116,6 +119,11 @@ export interface JobWatcher {
    * driver calls and awaits this before it sends the first byte. If it is called again, the last handle wins.
    */
   readonly started: (handle: string) => Promise<void>;
+  /**
+   * Takes `started` back: the printer has itself answered that it refused the document, and made no page. The
+   * driver awaits this before it sends the document again, or throws.
+   */
+  readonly refused?: () => Promise<void>;
   readonly progress: (progress: Progress) => void;
   /**
    * Aborting this signal cancels the job at the printer. The driver confirms the cancellation and still
@@ -144,8 +152,8 @@ export interface PrinterDevice {
   /** Asks the printer for a recording, while no job prints. Absent if the driver has nobody to ask. */
   readonly record?: ((signal: AbortSignal) => Promise<RawAnswers>) | undefined;
   /**
-   * Sends the job and watches it to its final state. Throws Fault printer-failed only before the first byte;
-   * later failures are reported in the evidence.
+   * Sends the job and watches it to its final state. Throws Fault printer-failed only before the first byte,
+   * or after `JobWatcher.refused`; other failures are reported in the evidence.
    */
   print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence>;
   /**

@@ -1,12 +1,13 @@
 // Picks the driver for a printer's URI. To add a protocol, add an entry to `builtInSchemes`.
 import path from "node:path";
 import type { BoxId } from "#domain/ids.ts";
+import type { KnownHabits } from "#domain/printers/printer-habits.ts";
 import { badInput, type Refusal } from "#domain/refusal.ts";
+import type { Credentials } from "#ipp-protocol/http-login.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { printerFault } from "#runtime/faults.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import type { Random } from "#runtime/random.ts";
-import type { KnownHabits } from "../habit-book.ts";
 import type { AgentDeps } from "../snmp/agent.ts";
 import type { SnmpAccess } from "../snmp/connection.ts";
 import { withSnmpAgent } from "../snmp/driver-supplement.ts";
@@ -36,7 +37,7 @@ export interface DeviceDeps {
   readonly habits?: KnownHabits;
   /** The format that an operator has chosen. The driver sends it even if the printer does not list it. */
   readonly format?: string;
-  readonly login?: { readonly user: string; readonly password: string };
+  readonly login?: Credentials;
   /** Where to look for USB devices; defaults to Linux's standard paths. */
   readonly usb?: UsbPlaces;
   /** SNMP access to printers. If omitted, SNMP is not used. */

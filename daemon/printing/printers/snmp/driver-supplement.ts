@@ -138,9 +138,14 @@ class PageCounterTracker {
     const started = async (handle: string): Promise<void> => {
       [before] = await Promise.all([this.#readCountBefore(watcher.signal), watcher.started(handle)]);
     };
+    const progress: JobWatcher["progress"] = (update) => {
+      // Other jobs pass one that the printer holds, and move the counter.
+      if (update.held) before = undefined;
+      watcher.progress(update);
+    };
     this.#printing++;
     try {
-      const evidence = await this.#device.print(order, { ...watcher, started });
+      const evidence = await this.#device.print(order, { ...watcher, started, progress });
       if (!evidence.sent) return evidence;
       this.#foreignPages.printed(countRange(paperOf(order.expected)).max);
       this.#driverCounts = isCounted(evidence);

@@ -7,8 +7,8 @@ import { hasStrength, type Job } from "#domain/jobs/job.ts";
 import { hasBlankBacks } from "#domain/jobs/options/blank-backs.ts";
 import { maxWatermarkMessageLength, watermarkNumberOf } from "#domain/jobs/watermark.ts";
 import { planStampedPrint } from "#domain/jobs/watermark-plan.ts";
-import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import { usualMargin } from "#domain/printers/printer-capabilities.ts";
+import { capabilitiesWith } from "#domain/printers/printer-habits.ts";
 import { displayName } from "#domain/printers/printing.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { type HeldDocument, streamHeldDocument } from "#printing/documents/inspect/held-document.ts";
@@ -44,7 +44,7 @@ export function withWatermarks(deps: WatermarkDeps, deliverUnstamped: Deliver): 
     if (!reservation.quote.ruled?.watermark) return deliverUnstamped(order, job, reservation, controls);
     const { ticket, facts, printer } = reservation;
     const { signal } = controls;
-    const capabilities = trustedCapabilities(accounting.query({ name: "printer", printer }));
+    const capabilities = capabilitiesWith(accounting.query({ name: "printer", printer }), order.habits);
     const plan = planStampedPrint(
       ticket,
       facts,

@@ -1,7 +1,12 @@
 // Combines an IPP printer's successive reports (readings) about one job into the final account of what was
 // printed (`Evidence`). Pure.
 import { defined } from "#domain/defined.ts";
-import type { Evidence, FinalState } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  type Evidence,
+  endUntoldReason,
+  type FinalState,
+  rejectedReason,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import type { JobState } from "#domain/jobs/job.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
@@ -10,6 +15,8 @@ export interface ReadingSummary {
   readonly last: JobReading | undefined;
   readonly impressions: Counter;
   readonly sheets: Counter;
+  /** Whether any reading had the job at work. */
+  readonly hasBegun: boolean;
 }
 
 interface Counter {
@@ -22,6 +29,7 @@ export const emptyReadingSummary: ReadingSummary = {
   last: undefined,
   impressions: { wentBack: false },
   sheets: { wentBack: false },
+  hasBegun: false,
 };
 
 /** Adds a reading to the summary of the earlier ones. */
@@ -29,7 +37,14 @@ export const addReading = (summary: ReadingSummary, reading: JobReading): Readin
   last: reading,
   impressions: updateCounter(summary.impressions, reading.impressions),
   sheets: updateCounter(summary.sheets, reading.sheets),
+  hasBegun: summary.hasBegun || reading.state === "processing" || reading.state === "processing-stopped",
 });
+
+export const hasRisen = (before: ReadingSummary, now: ReadingSummary): boolean =>
+  (now.impressions.highest ?? 0) > (before.impressions.highest ?? 0) ||
+  (now.sheets.highest ?? 0) > (before.sheets.highest ?? 0);
+
+export const hasCounted = (summary: ReadingSummary): boolean => hasRisen(emptyReadingSummary, summary);
 
 function updateCounter(before: Counter, value: number | undefined): Counter {
   if (value === undefined) return before;
@@ -54,31 +69,66 @@ export const counterWentBackReason = "quoin-counter-went-back";
 const finalCountOf = ({ last, highest }: Counter): number | undefined =>
   last !== undefined && last > 0 ? last : highest !== undefined && highest > 0 ? highest : last;
 
-/**
- * Turns a printer's reports about a job into the final account of what was printed. `keeps` means that the
- * printer still has the job although it was asked to cancel it.
- */
+/** What was read while a completed job still printed lacks its last pages, so only the last reading counts. */
+const completedCountOf = (reading: number | undefined, { highest }: Counter): number | undefined =>
+  reading === 0 && highest !== 0 ? undefined : reading;
+
+function readCounts(summary: ReadingSummary, final: FinalState): Pick<JobReading, "impressions" | "sheets"> {
+  const { last, impressions, sheets } = summary;
+  if (final === "completed")
+    return finalStateOf(last?.state) === undefined
+      ? {}
+      : defined({
+          impressions: completedCountOf(last?.impressions, impressions),
+          sheets: completedCountOf(last?.sheets, sheets),
+        });
+  return defined({ impressions: finalCountOf(impressions), sheets: finalCountOf(sheets) });
+}
+
+/** The job-state-reasons of a document that the printer cannot read (RFC 8011 §5.3.8, PWG 5100.13). */
+const unreadableReasons: readonly string[] = [
+  "document-format-error",
+  "document-unprintable-error",
+  "unsupported-document-format",
+];
+
+export const isUnreadable = (reading: JobReading | undefined): boolean =>
+  reading?.reasons.some((reason) => unreadableReasons.includes(reason)) === true;
+
+interface Ending {
+  /** Set if the printer still has the job although it was asked to cancel it. */
+  readonly keeps?: boolean | undefined;
+  /** Why the box canceled the job, if the printer itself had given it up or had refused its document. */
+  readonly cause?: string | undefined;
+}
+
+/** Turns a printer's reports about a job into the final account of what was printed. */
 export function buildIppEvidence(
   summary: ReadingSummary,
-  final: FinalState,
+  reported: FinalState,
   sent: boolean,
-  keeps = false,
+  { keeps = false, cause }: Ending = {},
 ): Evidence {
-  // What was read while a completed job still printed lacks its last pages, so only the last reading counts.
-  const { impressions, sheets } =
-    final === "completed"
-      ? (summary.last ?? {})
-      : { impressions: finalCountOf(summary.impressions), sheets: finalCountOf(summary.sheets) };
-  const reasons = [
-    ...(summary.last?.reasons ?? []),
+  const { last } = summary;
+  // An HP ENVY calls a job that it cannot read completed.
+  const isRejected = isUnreadable(last) && !(reported === "completed" && hasCounted(summary));
+  const isGivenUp = reported === "canceled" ? cause !== undefined : reported === "completed" && isRejected;
+  const final = isGivenUp ? "aborted" : reported;
+  const isUntold = final === "completed" && finalStateOf(last?.state) === undefined;
+  const ownReasons = (reported === "canceled" && isGivenUp) || isUntold ? [] : (last?.reasons ?? []);
+  const reasons = new Set([
+    ...(isRejected ? [rejectedReason] : []),
+    ...(cause === undefined || final === "completed" ? [] : [cause]),
+    ...(isUntold ? [endUntoldReason] : []),
+    ...ownReasons,
     ...(summary.impressions.wentBack ? [counterWentBackReason] : []),
-  ];
+  ]);
   return {
     source: "ipp",
     final,
     sent,
-    ...defined({ impressions, sheets }),
-    ...(reasons.length === 0 ? {} : { reasons }),
+    ...readCounts(summary, final),
+    ...(reasons.size === 0 ? {} : { reasons: [...reasons] }),
     ...(keeps ? { keeps } : {}),
   };
 }

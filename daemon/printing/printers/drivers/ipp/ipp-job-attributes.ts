@@ -116,17 +116,3 @@ function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attrib
     ...finishingNumbers(finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? [])),
   );
 }
-
-/**
- * Attributes that affect the price. A printer that ignores one would print something other than what was paid
- * for.
- */
-export const pricedAttributes: readonly string[] = [
-  "copies",
-  "print-color-mode",
-  "number-up",
-  "page-ranges",
-  "finishings",
-  "media-col",
-  "output-bin",
-];

@@ -32,27 +32,24 @@ import { ippCodeAttributes } from "../accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "../driver-interface.ts";
 import { toPrintableLine, truncateToBytes } from "../printer-text.ts";
 import {
+  type Dialect,
+  dialectAttributes,
+  listDetectedFormats,
+  readDialect,
+  toDialect,
+  toStandardPaper,
+} from "./ipp-dialect.ts";
+import {
   formatAttributes,
   rasterAttributes,
   readFormatSupport,
   readRasters,
   readUrfCopies,
 } from "./ipp-formats.ts";
-import { orderAttributes, pricedAttributes } from "./ipp-job-attributes.ts";
+import { orderAttributes } from "./ipp-job-attributes.ts";
 import { meterAttributes, readIppMeter, readIppSerial } from "./ipp-meter.ts";
 import { optionAttributes, readLoadedTrays, readOptions, readSizeRanges } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
-
-/**
- * The IPP versions to try, newest first (RFC 8011 §4.1.8). Old printers and some print servers support only
- * 1.0.
- */
-export const ippVersions = [
-  [2, 0],
-  [1, 1],
-  [1, 0],
-] as const;
-export type IppVersion = (typeof ippVersions)[number];
 
 /**
  * Builds the token that goes into a job's name at the printer: 64 bits of the hash of `reference`, the id of
@@ -92,7 +89,7 @@ function buildRequest(
     ...(contents.operation ?? []),
   ]);
   return {
-    version: ippVersions[0],
+    version: [2, 0],
     code,
     requestId: 1,
     groups: contents.template?.length ? [operation, group(tags.job, contents.template)] : [operation],
@@ -100,7 +97,7 @@ function buildRequest(
 }
 
 export interface AnnouncedCapabilities extends Capabilities {
-  readonly operations: readonly number[];
+  readonly dialect: Dialect;
   /** False if the printer is not accepting jobs now, because its memory is full or it was disabled. */
   readonly accepting: boolean;
   readonly device?: SeenDevice;
@@ -111,6 +108,7 @@ const capabilityAttributes: readonly [string, ...string[]] = [
   "document-format-supported",
   ...formatAttributes,
   "print-color-mode-supported",
+  ...dialectAttributes,
   "media-supported",
   "media-size-supported",
   "media-default",
@@ -170,37 +168,32 @@ export const buildStatusRequest = (requester: Requester): Message =>
     ),
   });
 
-const jobName = (order: PrintOrder): Attribute =>
-  nameValue(
-    "job-name",
-    truncateToBytes(`${jobTokenOf(order.reference)} ${toPrintableLine(order.title)}`, maxNameBytes),
-  );
+interface NewJob {
+  readonly order: PrintOrder;
+  /** What the job is found by. */
+  readonly token: string;
+  readonly announced: AnnouncedCapabilities;
+}
 
-const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): readonly Attribute[] => [
-  ...orderAttributes(order, announced),
-  ...ippCodeAttributes(order.accountingCode),
-];
-
-/** Builds the Create-Job request, with the job's name and its ticket. */
-export const buildCreateJob = (
+/**
+ * Builds a Create-Job, Validate-Job or Print-Job with the job's name and its ticket. Some printers refuse a
+ * format in Create-Job, and some want it before the name.
+ */
+export function buildJobRequest(
+  operation: number,
   requester: Requester,
-  order: PrintOrder,
-  announced: AnnouncedCapabilities,
-): Message =>
-  buildRequest(operations.createJob, requester, {
-    operation: [jobName(order)],
-    template: jobTemplate(order, announced),
+  { order, token, announced }: NewJob,
+): Message {
+  const name = truncateToBytes(`${token} ${toPrintableLine(order.title)}`, maxNameBytes);
+  const format = operation === operations.createJob ? [] : [mime("document-format", order.format)];
+  return buildRequest(operation, requester, {
+    operation: [...format, nameValue("job-name", name)],
+    template: [
+      ...orderAttributes(order, announced).map((attribute) => toDialect(attribute, announced.dialect)),
+      ...ippCodeAttributes(order.accountingCode),
+    ],
   });
-/** Builds the Print-Job request, with the job's name, its format and its ticket. */
-export const buildPrintJob = (
-  requester: Requester,
-  order: PrintOrder,
-  announced: AnnouncedCapabilities,
-): Message =>
-  buildRequest(operations.printJob, requester, {
-    operation: [jobName(order), mime("document-format", order.format)],
-    template: jobTemplate(order, announced),
-  });
+}
 /** Builds the Send-Document request for a job's only document. */
 export const buildSendDocument = (requester: Requester, job: number, order: PrintOrder): Message =>
   buildRequest(operations.sendDocument, requester, {
@@ -263,12 +256,6 @@ export const findJobByToken = (response: Message, token: string): JobReading | u
     .filter((job) => job.name?.includes(token))
     .toSorted((a, b) => (b.id ?? 0) - (a.id ?? 0))[0];
 
-/** Lists the job attributes that affect the price and that the printer says it ignored or substituted. */
-export const listIgnoredAttributes = (response: Message): readonly string[] =>
-  (groupOf(response, tags.unsupported)?.attributes ?? [])
-    .map(({ name }) => name)
-    .filter((name) => pricedAttributes.includes(name));
-
 const readCount = (from: Group | undefined, name: string): number | undefined =>
   numbersOf(from, name).find((each) => each >= 0);
 
@@ -283,32 +270,40 @@ const maxKeywordLength = 100;
 
 /**
  * Reads valid keywords only. RFC 8011 §5.1.5 allows only lower case, but capitals are accepted because
- * printers use them.
+ * printers use them. A Lexmark writes `none-report` for `none`.
  */
 const readKeywords = (from: Group | undefined, name: string, maxCount: number): readonly string[] =>
   textsOf(from, name)
     .filter(
       (each) =>
-        each !== "none" && each.length <= maxKeywordLength && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each),
+        !/^none(-report)?$/.test(each) &&
+        each.length <= maxKeywordLength &&
+        /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each),
     )
     .slice(0, maxCount);
+
+const readColorModes = (from: Group | undefined): readonly string[] =>
+  readKeywords(from, `${readDialect(from).colorAttribute}-supported`, maxModes).map((mode) =>
+    mode.toLowerCase(),
+  );
 
 /** Says whether a printer has colour; undefined if it does not say, or contradicts itself. */
 function readColor(from: Group | undefined): boolean | undefined {
   const isSupported = booleanOf(from, "color-supported");
-  if (!readKeywords(from, "print-color-mode-supported", maxModes).includes("color")) return isSupported;
+  if (!readColorModes(from).includes("color")) return isSupported;
   return isSupported === false ? undefined : true;
 }
 
 /** Reads a printer's capabilities from its response to {@link buildCapabilitiesRequest}. */
 export function readAnnouncedCapabilities(response: Message, askedAt: number): AnnouncedCapabilities {
   const from = groupOf(response, tags.printer);
-  const modes = readKeywords(from, "print-color-mode-supported", maxModes);
+  const modes = readColorModes(from);
+  const formats = readKeywords(from, "document-format-supported", maxKeywords);
   const { copies = 1, duplex = false, numberUp, pageRanges } = readFormatSupport(from);
   const server = isPrintServer(textOf(from, "cups-version")) ? { passesOn: true as const } : {};
   return {
     makeModel: readMakeModel(from),
-    formats: readKeywords(from, "document-format-supported", maxKeywords),
+    formats: [...formats, ...listDetectedFormats(from, formats)],
     ...toColorSupport(readColor(from)),
     duplex,
     copies,
@@ -325,7 +320,7 @@ export function readAnnouncedCapabilities(response: Message, askedAt: number): A
     ...server,
     askedAt,
     device: readDevice(from),
-    operations: numbersOf(from, "operations-supported"),
+    dialect: readDialect(from),
     accepting: (booleanOf(from, "printer-is-accepting-jobs") ?? true) && !isSpoolFull(from),
   };
 }
@@ -363,9 +358,12 @@ const isPrintServer = (cupsVersion: string | undefined): boolean =>
 const isSpoolFull = (from: Group | undefined): boolean =>
   readKeywords(from, "printer-state-reasons", maxReasons).some((each) => /^spool-area-full(-|$)/.test(each));
 
+const readPapers: typeof readKeywords = (from, name, maxCount) =>
+  readKeywords(from, name, maxCount).map(toStandardPaper);
+
 /** Reads one name for each paper, and the limits of rolls and custom sizes, which some printers give only as ranges. */
 function readMedia(from: Group | undefined): readonly string[] {
-  const names = keepPlainestNames(readKeywords(from, "media-supported", Number.POSITIVE_INFINITY));
+  const names = keepPlainestNames(readPapers(from, "media-supported", Number.POSITIVE_INFINITY));
   const limits = names.some(isSizeLimit)
     ? names.filter(isSizeLimit).slice(0, maxModes)
     : readSizeRanges(from).flatMap((sizes, n) => nameSizeRange(sizes, `.${n + 1}`));
@@ -373,8 +371,8 @@ function readMedia(from: Group | undefined): readonly string[] {
 }
 
 function readLoadedMedia(from: Group | undefined): Pick<Capabilities, "mediaDefault" | "mediaReady"> {
-  const [defaultMedia] = readKeywords(from, "media-default", 1).map(bareMediaName);
-  const ready = readKeywords(from, "media-ready", maxModes).map(bareMediaName);
+  const [defaultMedia] = readPapers(from, "media-default", 1).map(bareMediaName);
+  const ready = readPapers(from, "media-ready", maxModes).map(bareMediaName);
   return { ...defined({ mediaDefault: defaultMedia }), ...(ready.length === 0 ? {} : { mediaReady: ready }) };
 }
 

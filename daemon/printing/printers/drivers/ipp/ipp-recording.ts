@@ -1,9 +1,9 @@
 // Asks an IPP printer, for a recording, the driver's own questions and then for all its attributes.
-import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { groupOf } from "#ipp-protocol/build.ts";
 import { type Attribute, type Message, tags } from "#ipp-protocol/message.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { RawAnswers } from "../driver-interface.ts";
+import { listSentFormats } from "./ipp-capabilities.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
 import {
   buildCapabilitiesRequest,
@@ -17,11 +17,7 @@ const attributesOf = (response: Message): readonly Attribute[] =>
   groupOf(response, tags.printer)?.attributes ?? [];
 
 /** Throws Fault printer-failed only if the first question fails. */
-export async function recordIppAnswers(
-  client: IppPrinterClient,
-  listFormats: (capabilities: Capabilities) => readonly string[],
-  signal: AbortSignal,
-): Promise<RawAnswers> {
+export async function recordIppAnswers(client: IppPrinterClient, signal: AbortSignal): Promise<RawAnswers> {
   const requester = client.requester("quoin");
   const general = await client.send(buildCapabilitiesRequest(requester), signal);
   const outcome: { trouble?: string } = {};
@@ -33,7 +29,7 @@ export async function recordIppAnswers(
     });
   const status = await ask(buildStatusRequest(requester));
   const byFormat = new Map<string, readonly Attribute[]>();
-  for (const format of listFormats(readAnnouncedCapabilities(general, 0)))
+  for (const format of listSentFormats(readAnnouncedCapabilities(general, 0)))
     byFormat.set(format, await ask(buildFormatRequest(requester, format)));
   const all = [...attributesOf(general), ...status, ...(await ask(buildFullRequest(requester)))];
   const attributes = [...Map.groupBy(all, ({ name }) => name).values()].flatMap((twins) => twins.slice(0, 1));

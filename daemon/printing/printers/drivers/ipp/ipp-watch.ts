@@ -1,19 +1,32 @@
-// Watches one job at an IPP printer until the job ends. It polls with backoff, reports when printing stalls,
-// and waits for the printer to confirm a cancellation. It also waits for page counters that are updated after
-// the job has ended.
+// Watches one job at an IPP printer until the job ends. It polls with backoff, and reports when printing stalls or
+// the printer holds the job back. Of a printer that forgets its jobs or tells nothing of them, it watches the state.
 import { defined } from "#domain/defined.ts";
-import type { FinalState } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  type ExpectedPages,
+  type FinalState,
+  heldReason,
+  rejectedReason,
+} from "#domain/jobs/charges/page-count-evidence.ts";
+import type { KnownHabits } from "#domain/printers/printer-habits.ts";
 import type { Clock } from "#runtime/clock.ts";
-import { isFault } from "#runtime/faults.ts";
+import { type Fault, isFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterStatus, Progress } from "../driver-interface.ts";
-import { addReading, finalStateOf, isStopped, type ReadingSummary } from "./ipp-evidence.ts";
+import {
+  addReading,
+  finalStateOf,
+  hasCounted,
+  hasRisen,
+  isStopped,
+  isUnreadable,
+  type ReadingSummary,
+} from "./ipp-evidence.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
 /**
  * The result of one poll. `unseen`: not listed yet, because its document is still being sent. `gone`: the
- * printer responds but does not know the job.
+ * printer responds but does not know the job. `untold`: it responds, but not with the job's state.
  */
-export type JobSighting = JobReading | "unseen" | "gone";
+export type JobSighting = JobReading | "unseen" | "gone" | "untold";
 
 export interface WatchedJob {
   /** Polls the job. Throws Fault printer-failed if the printer does not respond, or responds with garbage. */
@@ -28,6 +41,8 @@ export interface WatchedJob {
    * When the network last accepted a byte of the document (monotonic ms); undefined unless it is being sent.
    */
   lastByteAt(): number | undefined;
+  /** True once the printer has taken the whole document, and has answered. */
+  readonly hasDocument: boolean;
   /**
    * True if the device is a print server, which skips a job that its filters cannot read and continues with
    * the next.
@@ -38,11 +53,14 @@ export interface WatchedJob {
 export interface WatchDeps {
   readonly clock: Clock;
   readonly view: WatchedJob;
+  readonly habits: KnownHabits;
   readonly progress: JobWatcher["progress"];
-  /**
-   * Says whether this is a PIN-protected print that the printer has fully received, and may hold for days.
-   */
-  readonly isLocked?: () => boolean;
+  /** Unknown after a restart. */
+  readonly expected?: ExpectedPages;
+  /** Set for a PIN-protected print, which the printer may hold for days. */
+  readonly isLocked?: boolean;
+  /** How long the printer may be silent before the job's end counts as unknown. Unlimited by default. */
+  readonly lostAfterMs?: number;
 }
 
 export interface WatchResult {
@@ -51,8 +69,8 @@ export interface WatchResult {
   readonly final?: FinalState;
   /** True if the printer still has the job although it was asked to cancel it. */
   readonly keeps?: boolean;
-  /** True if a print server has skipped the job: it has not ended there, but will never print. */
-  readonly isSetAside?: boolean;
+  /** Why the job will never print, although it has not ended at the printer. */
+  readonly cause?: string;
 }
 
 /**
@@ -75,190 +93,199 @@ const silentMs = 10_000;
  * A job must be unknown to the printer this long to count as gone, because printers may list a new job with a
  * delay.
  */
-const goneMs = 3_000;
-
+export const goneMs = 3_000;
+/** A printer may stay idle this long with a job that it has, while it reads the document and warms up. */
+const warmUpMs = 20_000;
 /**
- * Watches until the job ends, the signal aborts, or the printer has been silent for `lostAfterMs` (unlimited
- * by default).
- */
-export async function watchJob(
-  { clock, view, progress, isLocked }: WatchDeps,
-  signal: AbortSignal,
-  initial: ReadingSummary,
-  lostAfterMs = Number.POSITIVE_INFINITY,
-): Promise<WatchResult> {
-  let summary = initial;
-  let pollMs = minPollMs;
-  let goneSince: number | undefined;
-  let answeredAt = clock.monotonic();
-  let movedAt = clock.monotonic();
-  while (!signal.aborted) {
-    const found = await tryPoll(view, signal);
-    if (signal.aborted) break;
-    const now = clock.monotonic();
-    const lastContactAt = Math.max(answeredAt, view.lastByteAt() ?? 0);
-    if (found === undefined) {
-      if (now - lastContactAt > lostAfterMs) return { seen: summary, final: "unknown" };
-      if (now - lastContactAt > silentMs) progress(toProgress(summary, "stopped", ["printer-unreachable"]));
-    } else answeredAt = now;
-    if (found !== undefined) goneSince = found === "gone" ? (goneSince ?? now) : undefined;
-    if (goneSince !== undefined && now - goneSince >= goneMs) return { seen: summary, final: "unknown" };
-    let moved = false;
-    if (typeof found === "object") {
-      moved =
-        found.state !== summary.last?.state || (found.impressions ?? 0) > (summary.impressions.highest ?? 0);
-      summary = addReading(summary, found);
-      const final = finalStateOf(found.state);
-      if (final !== undefined) return { seen: summary, final };
-    }
-    if (moved) movedAt = now;
-    if (isLocked?.() && waitsForPin(summary, now - movedAt)) return { seen: summary, final: "completed" };
-    if (view.mayBeSetAside && now - movedAt > setAsideAfterMs && (await isSetAside(view, signal, summary)))
-      return { seen: summary, isSetAside: true };
-    if (found !== undefined) progress(await determineProgress(view, signal, summary, now, movedAt));
-    pollMs = moved ? minPollMs : Math.min(maxPollMs, pollMs * 1.5);
-    await clock.sleep(pollMs, signal).catch(() => undefined);
-  }
-  return { seen: summary };
-}
-
-/** Printers show a PIN-protected print as held, as waiting for its password, or as pending indefinitely. */
-const waitsForPin = ({ last }: ReadingSummary, unmovedForMs: number): boolean =>
-  last?.state === "pending-held" ||
-  last?.reasons.includes("job-password-wait") ||
-  (last?.state === "pending" && unmovedForMs > stallMs);
-
-/**
- * How long a job must stay stopped before the box concludes that the print server has skipped it. The wait is
+ * How long a job must stay stopped before the box concludes that the printer has given it up. The wait is
  * needed because CUPS also shows a job as stopped briefly between two attempts to print it.
  */
 const setAsideAfterMs = 2_000;
 
-/**
- * Says whether a print server skipped the job: CUPS leaves it `processing-stopped` while the queue is idle,
- * whereas a jammed printer reports itself as stopped.
- */
-async function isSetAside(view: WatchedJob, signal: AbortSignal, { last }: ReadingSummary): Promise<boolean> {
-  if (last?.state !== "processing-stopped") return false;
-  return (await view.status(signal).catch(() => undefined))?.state === "idle";
-}
-
-/**
- * Polls the job; undefined if there is no response or it lacks a state. Errors other than Fault
- * printer-failed are bugs and propagate.
- */
-async function tryPoll(view: WatchedJob, signal: AbortSignal): Promise<JobSighting | undefined> {
-  try {
-    const found = await view.poll(signal);
-    return typeof found === "object" && found.state === undefined ? undefined : found;
-  } catch (error) {
-    if (isFault(error, "printer-failed")) return undefined;
-    throw error;
-  }
-}
-
-const toProgress = (
-  summary: ReadingSummary,
-  state: Progress["state"],
-  reasons: readonly string[],
-): Progress => ({
-  state,
-  ...defined({ impressions: summary.impressions.highest }),
-  ...(reasons.length === 0 ? {} : { reasons }),
-});
-
-/**
- * Determines the job's progress. A printer that is out of paper may show it in the job's state, in the job's
- * state reasons, or in the printer's state. It may also just stop accepting bytes.
- */
-async function determineProgress(
-  view: WatchedJob,
+/** Watches until the job ends, the signal aborts, or the printer has been silent for `lostAfterMs`. */
+export async function watchJob(
+  deps: WatchDeps,
   signal: AbortSignal,
-  summary: ReadingSummary,
-  now: number,
-  movedAt: number,
-): Promise<Progress> {
-  const sentAt = view.lastByteAt();
-  const reasons = summary.last?.reasons ?? [];
-  const stopped = summary.last !== undefined && isStopped(summary.last);
-  const quietMs = now - Math.max(movedAt, sentAt ?? 0);
-  if (stopped || quietMs > stallMs) {
-    const status = await view.status(signal).catch(() => undefined);
-    if (stopped || status?.state === "stopped")
-      return toProgress(summary, "stopped", [...(status?.reasons ?? []), ...reasons]);
+  initial: ReadingSummary,
+): Promise<WatchResult> {
+  const watch = new JobWatch(deps, signal, initial);
+  let pollMs = minPollMs;
+  while (!signal.aborted) {
+    const found = await tryPoll(deps.view, signal);
+    if (signal.aborted) break;
+    const before = watch.movedAt;
+    const end = await watch.follow(found);
+    if (end) return { ...end, seen: watch.summary };
+    pollMs = watch.movedAt > before ? minPollMs : Math.min(maxPollMs, pollMs * 1.5);
+    await deps.clock.sleep(pollMs, signal).catch(() => undefined);
   }
-  if (sentAt !== undefined && now - sentAt > silentMs)
-    return toProgress(summary, "stopped", ["quoin-not-taking-data"]);
-  return toProgress(summary, sentAt === undefined ? "printing" : "sending", []);
+  return { seen: watch.summary };
 }
 
-/**
- * Cancelling at the end of a page takes a few seconds. If it is not confirmed within this time, the outcome
- * is `unknown` and listed for review.
- */
-const cancelTimeoutMs = 30_000;
-const cancelRetryMs = 5_000;
-const confirmPollMs = 250;
+/** Polls the job, and returns the Fault printer-failed if that fails. Other errors are bugs and propagate. */
+export const tryPoll = (view: WatchedJob, signal: AbortSignal): Promise<JobSighting | Fault> =>
+  view.poll(signal).catch((error: unknown) => {
+    if (isFault(error, "printer-failed")) return error;
+    throw error;
+  });
 
-/**
- * Cancels the job and waits until the printer reports that it has ended. The result is `unknown` if it does
- * not in time, or does not know the job.
- */
-export async function cancelJobAndConfirm(
-  { clock, view }: Pick<WatchDeps, "clock" | "view">,
-  initial: ReadingSummary,
-): Promise<WatchResult & { readonly final: FinalState }> {
-  let summary = initial;
-  const limit = clock.timeout(cancelTimeoutMs);
-  let canceledAt = Number.NEGATIVE_INFINITY;
-  let goneSince: number | undefined;
-  let keeps = false;
-  while (!limit.aborted) {
-    const now = clock.monotonic();
-    if (now - canceledAt >= cancelRetryMs && (await view.cancel(limit).catch(() => false))) canceledAt = now;
-    const found = await tryPoll(view, limit);
-    if (typeof found === "object") {
-      summary = addReading(summary, found);
-      const final = finalStateOf(found.state);
-      if (final !== undefined) return { seen: summary, final };
+export const isReading = (found: JobSighting | Fault): found is JobReading =>
+  typeof found === "object" && !(found instanceof Error);
+
+type End = Pick<WatchResult, "final" | "cause">;
+
+class JobWatch {
+  readonly #deps: WatchDeps;
+  readonly #signal: AbortSignal;
+  summary: ReadingSummary;
+  /** When the job's state or its count last changed. */
+  movedAt: number;
+  #answeredAt: number;
+  #isHeld = false;
+  /** Set while the printer tells nothing of the job. */
+  #untold: { readonly since: number; idleSince: number; hasWorked: boolean } | undefined;
+  /** Whether the printer has failed to answer since it last told of the job. It may have lost the job then. */
+  #hasBeenAway = false;
+
+  constructor(deps: WatchDeps, signal: AbortSignal, initial: ReadingSummary) {
+    this.#deps = deps;
+    this.#signal = signal;
+    this.summary = initial;
+    this.movedAt = this.#answeredAt = deps.clock.monotonic();
+  }
+
+  /** Takes in one poll. Returns how the job has ended, or else reports its progress. */
+  async follow(found: JobSighting | Fault): Promise<End | undefined> {
+    const now = this.#deps.clock.monotonic();
+    if (found instanceof Error) return this.#followSilence(found, now);
+    this.#answeredAt = now;
+    if (found === "gone" || found === "untold") return this.#followPrinter(found, now);
+    this.#untold = undefined;
+    const end = found === "unseen" ? undefined : await this.#followReading(found, now);
+    if (!end) await this.#reportProgress(now);
+    return end;
+  }
+
+  #followSilence({ trouble = "printer-unreachable" }: Fault, now: number): End | undefined {
+    const { view, lostAfterMs = Number.POSITIVE_INFINITY } = this.#deps;
+    const silenceMs = now - Math.max(this.#answeredAt, view.lastByteAt() ?? 0);
+    this.#hasBeenAway ||= trouble === "printer-unreachable";
+    if (silenceMs > silentMs) this.#report("stopped", [trouble]);
+    return silenceMs > lostAfterMs ? { final: "unknown" } : undefined;
+  }
+
+  async #followReading(reading: JobReading, now: number): Promise<End | undefined> {
+    const { view, isLocked, habits } = this.#deps;
+    const before = this.summary;
+    this.summary = addReading(before, reading);
+    this.#hasBeenAway = false;
+    if (reading.state !== before.last?.state || hasRisen(before, this.summary)) {
+      this.movedAt = now;
+      this.#isHeld = false;
     }
-    if (found !== undefined) goneSince = typeof found === "object" ? undefined : (goneSince ?? now);
-    // Only a response shows whether the printer still has the job.
-    if (found !== undefined) keeps = goneSince === undefined;
-    if (goneSince !== undefined && now - goneSince >= goneMs) break;
-    await clock.sleep(confirmPollMs, limit).catch(() => undefined);
+    const final = finalStateOf(reading.state);
+    if (final !== undefined) {
+      habits.forget("silent-about-jobs");
+      return { final };
+    }
+    const unmovedMs = now - this.movedAt;
+    if (isLocked && view.hasDocument && waitsForPin(reading, unmovedMs)) return { final: "completed" };
+    if (unmovedMs <= setAsideAfterMs || reading.state === "processing") return undefined;
+    if (isUnreadable(reading)) return { cause: rejectedReason };
+    // CUPS leaves a job that it skips `processing-stopped` in an idle queue, whereas a jammed printer is stopped.
+    const mayBeSkipped = view.mayBeSetAside && reading.state === "processing-stopped";
+    return mayBeSkipped && (await this.#askStatus())?.state === "idle"
+      ? { cause: "printer-refuses" }
+      : undefined;
   }
-  return { seen: summary, final: "unknown", keeps };
+
+  /**
+   * The job counts as completed if the printer took the whole document, has answered ever since, and is done. A job
+   * that vanishes in any other way has an unknown end.
+   */
+  async #followPrinter(sighting: "gone" | "untold", now: number): Promise<End | undefined> {
+    const { view, habits } = this.#deps;
+    this.#untold ??= { since: now, idleSince: now, hasWorked: this.summary.hasBegun };
+    const untold = this.#untold;
+    const isLost = this.#hasBeenAway || this.#isHeld || !view.hasDocument || this.#lacksPages();
+    if (sighting === "gone" && isLost) return now - untold.since >= goneMs ? { final: "unknown" } : undefined;
+    const status = await this.#askStatus();
+    // What the printer works on after a job that it has forgotten is somebody else's.
+    const isOthers = sighting === "gone" && this.summary.hasBegun && status?.state === "processing";
+    if ((status?.state !== "idle" && !isOthers) || view.lastByteAt() !== undefined) untold.idleSince = now;
+    untold.hasWorked ||= status?.state === "processing";
+    if (now - untold.idleSince < (untold.hasWorked ? goneMs : warmUpMs)) {
+      this.#reportByStatus(status, now);
+      return undefined;
+    }
+    if (isLost) return { final: "unknown" };
+    if (sighting === "gone" || !this.summary.last)
+      habits.learn(sighting === "gone" ? "forgets-jobs" : "silent-about-jobs");
+    return { final: "completed" };
+  }
+
+  /** Says whether the last reading had the job stopped, or more than a sheet away from its end. */
+  #lacksPages(): boolean {
+    const { last, impressions } = this.summary;
+    const counted = impressions.highest ?? 0;
+    const isShort = counted > 0 && counted + 2 < (this.#deps.expected?.impressions ?? 0);
+    return isShort || (last !== undefined && isStopped(last));
+  }
+
+  /**
+   * A printer that is out of paper may show it in the job's state, in the job's state reasons, or in the printer's
+   * state. It may also just stop accepting bytes.
+   */
+  async #reportProgress(now: number): Promise<void> {
+    const { view } = this.#deps;
+    const { last } = this.summary;
+    const isJobStopped = last !== undefined && isStopped(last);
+    const quietMs = now - Math.max(this.movedAt, view.lastByteAt() ?? 0);
+    const status = !this.#isHeld && (isJobStopped || quietMs > stallMs) ? await this.#askStatus() : undefined;
+    const reasons = last?.reasons ?? [];
+    this.#isHeld ||= view.hasDocument && isHeldBack(this.summary, status, quietMs);
+    if (this.#isHeld) this.#report("stopped", [heldReason, ...reasons], { held: true });
+    else if (isJobStopped) this.#report("stopped", [...(status?.reasons ?? []), ...reasons]);
+    else this.#reportByStatus(status, now, reasons);
+  }
+
+  #reportByStatus(status: PrinterStatus | undefined, now: number, jobReasons: readonly string[] = []): void {
+    const sentAt = this.#deps.view.lastByteAt();
+    if (status?.state === "stopped") this.#report("stopped", [...status.reasons, ...jobReasons]);
+    else if (sentAt !== undefined && now - sentAt > silentMs)
+      this.#report("stopped", ["quoin-not-taking-data"]);
+    else this.#report(sentAt === undefined ? "printing" : "sending", []);
+  }
+
+  #askStatus(): Promise<PrinterStatus | undefined> {
+    return this.#deps.view.status(this.#signal).catch(() => undefined);
+  }
+
+  #report(state: Progress["state"], reasons: readonly string[], marks: Pick<Progress, "held"> = {}): void {
+    this.#deps.progress({
+      state,
+      ...defined({ impressions: this.summary.impressions.highest }),
+      ...(reasons.length === 0 ? {} : { reasons }),
+      ...marks,
+    });
+  }
 }
 
-/**
- * A printer's page counters can lag the job's final state by the time it takes to print a page. They count as
- * final after 2 s without change, or after 15 s in all.
- */
-const steadyMs = 2_000;
-const lagLimitMs = 15_000;
+/** Printers show a PIN-protected print as held, as waiting for its password, or as pending indefinitely. */
+const waitsForPin = ({ state, reasons }: JobReading, unmovedForMs: number): boolean =>
+  state === "pending-held" ||
+  reasons.includes("job-password-wait") ||
+  (state === "pending" && unmovedForMs > stallMs);
 
-/** Keeps polling after the final state, until the counter stops changing or reaches the expected number. */
-export async function waitForLateCounters(
-  { clock, view }: Pick<WatchDeps, "clock" | "view">,
-  initial: ReadingSummary,
-  expected: number | undefined,
-): Promise<ReadingSummary> {
-  let summary = initial;
-  const limit = clock.timeout(lagLimitMs);
-  let changedAt = clock.monotonic();
-  while (
-    !limit.aborted &&
-    clock.monotonic() - changedAt < steadyMs &&
-    (expected === undefined || summary.impressions.last !== expected)
-  ) {
-    await clock.sleep(confirmPollMs, limit).catch(() => undefined);
-    const found = await tryPoll(view, limit);
-    if (found === "gone" || found === "unseen") break;
-    if (found === undefined) continue;
-    if (found.impressions !== undefined && found.impressions !== summary.impressions.last)
-      changedAt = clock.monotonic();
-    summary = addReading(summary, found);
-  }
-  return summary;
+/** Says whether the printer keeps back a job that it has not begun: it says so, or it stays idle beside it. */
+function isHeldBack(summary: ReadingSummary, status: PrinterStatus | undefined, quietMs: number): boolean {
+  const state = summary.last?.state;
+  if (hasCounted(summary) || quietMs <= stallMs) return false;
+  if (state === "pending-held") return true;
+  // Without a count, a stopped job may have printed pages.
+  const isWaiting =
+    state === "processing-stopped"
+      ? summary.impressions.last === 0
+      : state === "pending" && quietMs > warmUpMs;
+  return isWaiting && status?.state === "idle" && !summary.last?.reasons.includes("printer-stopped");
 }

@@ -50,7 +50,7 @@ const normalizeCommandSet = (command: string): string =>
     .replace(/^(POSTSCRIPT|PS ?[23]?)\b.*/, "POSTSCRIPT");
 
 /** The MIME types of the command sets that the box knows. */
-const formatsOf = ({ commands }: DeviceId): readonly string[] => [
+export const listFormatsOfDeviceId = ({ commands }: DeviceId): readonly string[] => [
   ...new Set(commands.flatMap((name) => formatOfPjlLanguage(name) ?? [])),
 ];
 
@@ -61,14 +61,14 @@ const formatsOf = ({ commands }: DeviceId): readonly string[] => [
  */
 export const needsDriver = (id: DeviceId): boolean =>
   id.commands.length > 0 &&
-  !(id.commands.includes("PJL") && formatsOf(id).some((format) => format !== "image/jpeg"));
+  !(id.commands.includes("PJL") && listFormatsOfDeviceId(id).some((format) => format !== "image/jpeg"));
 
 /**
  * The capabilities to assume until the printer reports its own. Duplex and colour are offered only if the
  * device id shows them.
  */
 export function abilitiesFromDeviceId(id: DeviceId): PjlAbilities {
-  const formats = formatsOf(id);
+  const formats = listFormatsOfDeviceId(id);
   const { capabilities } = defaultPjlAbilities;
   const color = toColorSupport(hasColorByName(id.model));
   const derived = {

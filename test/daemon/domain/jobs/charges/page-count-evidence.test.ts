@@ -241,7 +241,14 @@ const lines: readonly [
     { final: "aborted", impressions: 13 },
     tenOfThemA3,
     calibrated,
-    { impressions: 7, verified: false },
+    { impressions: 7, verified: false, review: "fewer-than-sent" },
+  ],
+  [
+    "a partial job with A3, whose sheets the printer has counted too",
+    { final: "aborted", impressions: 5, sheets: 5 },
+    tenOfThemA3,
+    calibrated,
+    { impressions: 5, verified: false },
   ],
   [
     "a paper log, which counts sides of any size",

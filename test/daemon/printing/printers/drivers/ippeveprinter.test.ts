@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
 import { noIppeveprinter, startIppeveprinter } from "#test/fakes/printers/ippeveprinter.ts";
@@ -90,7 +91,7 @@ test("a job that ippeveprinter completes without a count is charged as quoted an
 test("a second job sent to the same IPP printer waits while the first prints", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: "sleep 3" });
   t.after(printer.close);
-  const device = deviceOf(printer.uri);
+  const device = withPassingTroubleWaitedOut(deviceOf(printer.uri), { clock: systemClock });
   const first = createRecordingWatcher();
   const second = createRecordingWatcher();
   const printing = device.print(real(3, { reference: "first.1" }), first);

@@ -21,7 +21,12 @@ import { fc } from "#test/runner/properties.ts";
 const evidenceAfter = (counts: (number | undefined)[], final: "canceled" | "completed" = "canceled") =>
   buildIppEvidence(
     counts.reduce(
-      (seen, impressions) => addReading(seen, { reasons: [], ...defined({ impressions }) }),
+      (seen, impressions, at) =>
+        addReading(seen, {
+          state: at === counts.length - 1 ? final : "processing",
+          reasons: [],
+          ...defined({ impressions }),
+        }),
       emptyReadingSummary,
     ),
     final,
@@ -49,7 +54,7 @@ for (const [counts, impressions, wentBack] of table) {
 
 test("what was read while a completed job still printed is not taken for its count", () => {
   const counts = [3, 0, undefined].map((last) => evidenceAfter([1, 2, last], "completed").impressions);
-  assert.deepEqual(counts, [3, 0, undefined]);
+  assert.deepEqual(counts, [3, undefined, undefined]);
 });
 
 test("the final page count never exceeds the highest that the printer reported", () => {

@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { boolean, keyword, text } from "#ipp-protocol/build.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
+import { withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
 import { isFault } from "#runtime/faults.ts";
 import { createFastClock } from "#test/fakes/clock.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "#test/fakes/printer.ts";
@@ -92,12 +93,13 @@ for (const [how, say] of Object.entries(temporaryRefusals)) {
     const { printer, device } = await start(t);
     say(printer, 3);
     const following = createRecordingWatcher();
-    assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
-    assert.equal(following.updates.filter(({ state }) => state === "waiting").length, 3);
+    const patient = withPassingTroubleWaitedOut(device, { clock: createFastClock(10) });
+    assert.equal((await patient.print(buildPrintOrder(1), following)).final, "completed");
+    assert.ok(following.updates.some(({ state }) => state === "waiting"));
     assert.equal(printer.paper.length, 1);
   });
 
-  test(`a printer that keeps signalling busy with ${how} is abandoned with nothing sent`, async (t) => {
+  test(`a printer that signals busy with ${how} gets nothing, and may be tried later`, async (t) => {
     const { printer, device } = await start(t, {}, 200);
     say(printer, 1_000_000);
     const order = buildPrintOrder(1);

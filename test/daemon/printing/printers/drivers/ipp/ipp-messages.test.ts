@@ -19,7 +19,6 @@ import { BadMessage, decode, encode } from "#ipp-protocol/codec.ts";
 import { type Message, tags } from "#ipp-protocol/message.ts";
 import {
   findJobByToken,
-  listIgnoredAttributes,
   readAnnouncedCapabilities,
   readFirstJob,
   readStatus,
@@ -72,7 +71,13 @@ test("capabilities, state, toner level and job id are read from a valid IPP resp
     mediaDefault: "iso_a4_210x297mm",
     numberUp: Array.from({ length: 16 }, (_, i) => i + 1),
     askedAt: 9,
-    operations: [2, 5, 6],
+    dialect: {
+      operations: [2, 5, 6],
+      namedFormats: ["application/pdf", "image/urf"],
+      colorAttribute: "print-color-mode",
+      defaultColorMode: undefined,
+      oldPapers: new Map(),
+    },
     accepting: true,
   });
   assert.deepEqual(readStatus(answer), {
@@ -82,12 +87,8 @@ test("capabilities, state, toner level and job id are read from a valid IPP resp
     supplies: [{ name: "Black", level: 7, low: true, colors: ["#000000"] }],
   });
   assert.deepEqual(
-    [
-      findJobByToken(answer, "Q0123456789abcdef")?.id,
-      findJobByToken(answer, "Qfff"),
-      listIgnoredAttributes(answer),
-    ],
-    [7, undefined, ["copies"]],
+    [findJobByToken(answer, "Q0123456789abcdef")?.id, findJobByToken(answer, "Qfff")],
+    [7, undefined],
   );
 });
 
@@ -124,7 +125,6 @@ test("mutated printer responses give values within bounds or are refused", () =>
       const announced = readAnnouncedCapabilities(message, 0);
       const status = readStatus(message);
       findJobByToken(message, "Q");
-      listIgnoredAttributes(message);
       const supplies = status?.supplies ?? [];
       const words = [...job.reasons, ...(status?.reasons ?? []), ...announced.formats, ...announced.media];
       return (

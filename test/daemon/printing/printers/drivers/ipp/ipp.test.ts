@@ -137,7 +137,7 @@ const counting: readonly [name: string, quirks: Quirks, impressions: number | un
     ["sheets", { counts: "sheets" }, 4],
     ["blank backs too", { countsBlankBacks: true }, 8],
     ["nothing", { counts: "none" }, undefined],
-    ["back to 0 at the end", { zeroAtEnd: true }, 0],
+    ["back to 0 at the end", { zeroAtEnd: true }, undefined],
     ["more than was sent", { overcount: 40 }, 46],
     ["late", { lagMs: 150 }, 6],
     ["down at the end", { goesBack: 7 }, 6, "quoin-counter-went-back"],
@@ -274,14 +274,6 @@ test("if a job vanishes from the printer's job list, it ends with an unknown out
   assert.ok((evidence.impressions ?? 0) >= 2);
 });
 
-test("the IPP driver waits for a busy printer and then prints the job", async (t) => {
-  const { printer, device } = await start(t, { pages: 1 });
-  printer.refuse(operations.createJob, statuses.busy, 2);
-  const following = createRecordingWatcher();
-  assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
-  assert.equal(following.updates.filter(({ state }) => state === "waiting").length, 2);
-});
-
 test("a printer that stays busy causes an error with nothing sent", async (t) => {
   const { printer, device } = await start(t, {}, 100);
   printer.refuse(operations.createJob, statuses.busy, 1_000_000);
@@ -294,7 +286,7 @@ test("a printer that stays busy causes an error with nothing sent", async (t) =>
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
-test("a document that the printer refuses after receiving it is not sent again, and counts as not printed", async (t) => {
+test("a document that the printer refuses after receiving it is taken back, with the printer's reason", async (t) => {
   for (const createsJobs of [true, false]) {
     const { printer, device } = await start(t, { pages: 1, createsJobs }, 50);
     printer.refuse(
@@ -302,11 +294,12 @@ test("a document that the printer refuses after receiving it is not sent again, 
       statuses.documentFormatError,
       1,
     );
-    const evidence = await device.print(buildPrintOrder(1), createRecordingWatcher());
-    assert.deepEqual(
-      [evidence.final, evidence.sent, evidence.impressions ?? 0, printer.paper.length],
-      [createsJobs ? "canceled" : "aborted", true, 0, 0],
-    );
+    const refused = t.mock.fn(async () => undefined);
+    await assert.rejects(device.print(buildPrintOrder(1), { ...createRecordingWatcher(), refused }), {
+      trouble: "printer-rejects-document",
+    });
+    assert.deepEqual([refused.mock.callCount(), printer.paper.length], [1, 0]);
+    assert.ok(printer.jobs.every(({ state }) => state === "canceled"));
   }
 });
 

@@ -1,0 +1,118 @@
+// One job at an IPP printer, found by its id if that is known, and otherwise by the token in its name.
+import { statuses } from "#ipp-protocol/codes.ts";
+import type { PrinterStatus } from "../driver-interface.ts";
+import type { IppPrinterClient } from "./ipp-client.ts";
+import {
+  buildCancelJob,
+  buildGetJobAttributes,
+  buildGetJobs,
+  findJobByToken,
+  type JobReading,
+  type Requester,
+  readFirstJob,
+} from "./ipp-messages.ts";
+import { isRefusedWith, PrinterRefusal } from "./ipp-refusal.ts";
+import type { JobSighting, WatchedJob } from "./ipp-watch.ts";
+
+/** A short timeout, because a user is waiting for the error message that follows. */
+const cleanupTimeoutMs = 5_000;
+
+export class RemoteJob implements WatchedJob {
+  readonly #client: IppPrinterClient;
+  readonly #requester: Requester;
+  readonly #token: string;
+  /** While the document is being sent: when the network last accepted a byte. */
+  byteAt: number | undefined;
+  /** True until the printer has responded to the request that carries the document. */
+  unanswered = false;
+  hasDocument = false;
+  mayBeSetAside = false;
+  id: number | undefined;
+
+  constructor(client: IppPrinterClient, user: string, token: string, id?: number) {
+    this.#client = client;
+    this.#requester = client.requester(user);
+    this.#token = token;
+    this.id = id;
+  }
+
+  lastByteAt(): number | undefined {
+    return this.byteAt;
+  }
+
+  async poll(signal: AbortSignal): Promise<JobSighting> {
+    try {
+      const found = await this.#read(signal);
+      if (found === undefined) return this.unanswered ? "unseen" : "gone";
+      return found.state === undefined ? "untold" : found;
+    } catch (error) {
+      // Windows servers answer "not possible" about a job that they have forgotten.
+      if (isRefusedWith(error, statuses.notFound, statuses.gone, statuses.notPossible)) return "gone";
+      if (error instanceof PrinterRefusal) return "untold";
+      throw error;
+    }
+  }
+
+  /** Polls the job; undefined if the printer does not answer in time. */
+  pollWithin(ms: number): Promise<JobSighting | undefined> {
+    return this.poll(this.#client.clock.timeout(ms)).catch(() => undefined);
+  }
+
+  /** A printer that lacks Get-Job-Attributes may still list its jobs. */
+  async #read(signal: AbortSignal): Promise<JobReading | undefined> {
+    if (this.id === undefined) return this.search(signal);
+    try {
+      return readFirstJob(await this.#client.send(buildGetJobAttributes(this.#requester, this.id), signal));
+    } catch (error) {
+      if (isRefusedWith(error, statuses.operationNotSupported)) return this.search(signal);
+      throw error;
+    }
+  }
+
+  /**
+   * Polls the printer's job by its id. A restarted printer reuses ids, so the id can now belong to another
+   * job. If the job found has an unexpected name, this method searches for the right job by name instead.
+   */
+  async pollVerified(signal: AbortSignal): Promise<JobSighting> {
+    const found = this.id === undefined ? "gone" : await this.poll(signal);
+    if (found === "untold" || (typeof found === "object" && (found.name?.includes(this.#token) ?? true)))
+      return found;
+    this.id = undefined;
+    return this.poll(signal);
+  }
+
+  async search(signal: AbortSignal): Promise<JobReading | undefined> {
+    for (const whichJobs of ["not-completed", "completed"] as const) {
+      const found = findJobByToken(
+        await this.#client.send(buildGetJobs(this.#requester, whichJobs), signal),
+        this.#token,
+      );
+      if (found === undefined) continue;
+      this.id = found.id;
+      return found;
+    }
+    return undefined;
+  }
+
+  async cancel(signal: AbortSignal): Promise<boolean> {
+    if (this.id === undefined) await this.search(signal);
+    if (this.id === undefined) return false;
+    await this.#client.send(buildCancelJob(this.#requester, this.id), signal);
+    return true;
+  }
+
+  status(signal: AbortSignal): Promise<PrinterStatus> {
+    return this.#client.status(signal);
+  }
+
+  /**
+   * Cancels the job, so that an empty job does not stay in the printer's queue and block it. Returns false if
+   * the printer did not answer.
+   */
+  clear(): Promise<boolean> {
+    return this.cancel(this.#client.clock.timeout(cleanupTimeoutMs)).then(
+      () => true,
+      (error: unknown) => error instanceof PrinterRefusal,
+    );
+  }
+}
