@@ -30,6 +30,7 @@ import { runBenchmarks as people } from "./people.ts";
 import { runBenchmarks as held } from "./print-job/held.ts";
 import { runBenchmarks as printJobRate } from "./print-job/print-job-rate.ts";
 import { runBenchmarks as printServer } from "./print-server.ts";
+import { runBenchmarks as printers } from "./printers/run.ts";
 import { runBenchmarks as reports } from "./reports.ts";
 import { runBenchmarks as scans } from "./scans.ts";
 import { runBenchmarks as schoolYear } from "./school-year.ts";
@@ -68,6 +69,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   "large-files": largeFiles,
   "school-year": schoolYear,
   "print-server": printServer,
+  printers: () => printers(values.json ? console.error : console.log),
   reports: async () => [...(await reports()), ...(await mail())],
   scans,
   ocr,

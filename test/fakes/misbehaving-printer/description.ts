@@ -35,7 +35,7 @@ export function listVersions(engine: Engine): string[] {
 
 export function listOperations(engine: Engine): Operation[] {
   const missing: Operation[] = [];
-  if (engine.has("busy-to-the-document", "gives-no-job-id", "garbles-answer"))
+  if (engine.has("busy-to-the-document", "gives-no-job-id", "garbles-answer", "takes-no-chunks"))
     missing.push("Create-Job", "Send-Document");
   if (engine.has("has-no-send-document")) missing.push("Send-Document");
   if (engine.has("has-no-get-job-attributes")) missing.push("Get-Job-Attributes");

@@ -125,10 +125,10 @@ const gettingThrough = {
     begins: "any-time",
   },
   "takes-no-chunks": {
-    does: "Speaks HTTP/1.0: closes after each answer, ignores Expect, and answers chunks with HTTP 411.",
+    does: "Has only Print-Job and HTTP/1.0: closes after each answer, ignores Expect, and answers chunks with 411.",
     source: `${cups} main; apple/cups issues 2683 and 3988`,
     right: asOrdered,
-    decides: ["expect"],
+    decides: ["expect", "operations"],
     begins: "any-time",
   },
   "refuses-connections": {

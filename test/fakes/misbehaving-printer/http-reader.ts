@@ -13,14 +13,15 @@ export class LineClosed extends Error {}
 
 export class HttpReader {
   readonly #socket: Socket;
+  #unread: Buffer = Buffer.alloc(0);
 
   constructor(socket: Socket) {
     this.#socket = socket;
   }
 
-  /** Returns the next byte, and leaves it to be read. */
+  /** Returns the next byte, and leaves it in the socket, where TLS can find it. */
   async peek(): Promise<number> {
-    const bytes = await this.#readSome(1);
+    const bytes = await this.#receive();
     this.#socket.unshift(bytes);
     return bytes.readUInt8();
   }
@@ -46,23 +47,29 @@ export class HttpReader {
 
   async *#read(length: number): AsyncGenerator<Buffer> {
     for (let left = length; left > 0; ) {
-      const bytes = await this.#readSome(left);
+      if (this.#unread.length === 0) this.#unread = await this.#receive();
+      const bytes = this.#take(left);
       left -= bytes.length;
       yield bytes;
     }
   }
 
   async #readLine(): Promise<string> {
-    let line = "";
-    while (!line.endsWith("\n")) line += (await this.#readSome(1)).toString("latin1");
-    return line.trimEnd();
+    while (!this.#unread.includes("\n")) this.#unread = Buffer.concat([this.#unread, await this.#receive()]);
+    return String(this.#take(this.#unread.indexOf("\n") + 1)).trimEnd();
   }
 
-  async #readSome(atMost: number): Promise<Buffer> {
+  #take(atMost: number): Buffer {
+    const bytes = this.#unread.subarray(0, atMost);
+    this.#unread = this.#unread.subarray(atMost);
+    return bytes;
+  }
+
+  async #receive(): Promise<Buffer> {
     const socket = this.#socket;
     for (;;) {
       if (socket.destroyed || socket.readableEnded) throw new LineClosed();
-      const bytes: Buffer | null = socket.read(Math.min(atMost, socket.readableLength) || 1);
+      const bytes: Buffer | null = socket.read();
       if (bytes !== null) return bytes;
       await new Promise<void>((resolve) => {
         const wake = (): void => {

@@ -19,7 +19,7 @@ export interface SeenRequest {
   /** The operation's and the job's attributes. */
   attributes?: Attributes;
   documentBytes?: number;
-  /** An IPP status such as "ok" or "busy", "HTTP 417", "dropped" or "crashed". Undefined until it answers. */
+  /** An IPP status such as "ok" or "busy", "HTTP 417", "dropped", "crashed" or "read". Undefined until then. */
   answer?: string;
 }
 

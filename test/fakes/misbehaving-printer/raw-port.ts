@@ -147,8 +147,14 @@ export class RawConnection {
 
   async #print(bytes: Buffer): Promise<void> {
     const engine = this.#engine;
-    this.#requests.push({ at: engine.clock.monotonic(), operation: "document", documentBytes: bytes.length });
+    const seen: SeenRequest = {
+      at: engine.clock.monotonic(),
+      operation: "document",
+      documentBytes: bytes.length,
+    };
+    this.#requests.push(seen);
     const document = await readDocument(Buffer.concat([Buffer.from(this.#settings), bytes]));
+    seen.answer = "read";
     if (this.#life !== engine.remembered) return;
     const { format, pages, copies = 1, isTwoSided = false, isBlack = false } = document;
     const job = engine.createJob(this.#named.name, "");

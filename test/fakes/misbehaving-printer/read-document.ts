@@ -49,7 +49,7 @@ async function readPdf(bytes: Buffer): Promise<Drawn> {
 
 async function readPostScript(bytes: Buffer): Promise<Drawn> {
   const options = ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-d.IgnoreNumCopies", "-sPAPERSIZE=a4", "-r25"];
-  const output = ["-dFIXEDRESOLUTION", "-sDEVICE=ppmraw", "-sstdout=%stderr", "-sOutputFile=-", "-"];
+  const output = ["-dFIXEDRESOLUTION", "-sDEVICE=ppmraw", "-sstdout=%stderr", "-sOutputFile=-", "-_"];
   const running = promisify(execFile)("gs", [...options, ...output], {
     encoding: "buffer",
     maxBuffer: 2 ** 28,
