@@ -149,7 +149,10 @@ export function madeNoPage(evidence: Evidence, counting: CountingProfile | undef
   if (final === "aborted")
     return reasons.some((reason) => reason === rejectedReason || reason.startsWith("account-"));
   // With `queued-in-device`, a gateway says that it knows nothing of the job's end (RFC 8011 §5.3.8).
-  const isCounted = source === "ipp" && counting?.source === "ipp" && !reasons.includes("queued-in-device");
+  const isCounted =
+    (source === "ipp" || source === "pjl") &&
+    counting?.source === source &&
+    !reasons.includes("queued-in-device");
   return final === "completed" && isCounted;
 }
 

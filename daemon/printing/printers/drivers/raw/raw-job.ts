@@ -238,11 +238,16 @@ export class RawJob {
   #finalState(wire: RawConnection, now: number, movedAt: number): FinalState | undefined {
     const { end, page, condition, answers } = this.report;
     const unchangedMs = now - movedAt;
-    if (end) return (end.pages ?? 0) > 0 || (page ?? 0) > 0 || unchangedMs > lagMs ? end.final : undefined;
+    const isAtRest = unchangedMs >= idleMs && (condition?.state ?? "idle") === "idle";
+    if (end && ((end.pages ?? 0) > 0 || (page ?? 0) > 0)) return end.final;
+    // Some printers report a job's end once they have read it, before their counter has begun to move.
+    const mayYetPrint =
+      end?.final === "completed" && this.isAskable && countPjlImpressions(this.report) === 0;
+    if (end) return (mayYetPrint ? isAtRest : unchangedMs > lagMs) ? end.final : undefined;
     if (!this.sent.all) return undefined;
     if (!this.isAskable) return this.#finalStateUnasked(wire, now, movedAt);
     if (wire.stateAtHalfClose !== undefined) return undefined;
-    if (answers === 0 || unchangedMs < idleMs || (condition && condition.state !== "idle")) return undefined;
+    if (answers === 0 || !isAtRest) return undefined;
     // The printer has read everything and is idle, so pages that it has not reported were not printed.
     return countPjlImpressions(this.report) === 0 && !this.original?.locked ? "aborted" : "completed";
   }
@@ -262,10 +267,12 @@ export class RawJob {
     return wire === this.#documentConnection && !this.report.end && !this.cut;
   }
 
-  /** A printer that hangs up before it has reported the job's end goes on printing, so its last page is no total. */
+  /** Drops a count that is not the completed job's total. */
   #conclude(final: FinalState): FinalState {
-    const { page: _, ...uncounted } = this.report;
-    if (!this.isAskable && !this.report.end && !this.cut && final === "completed") this.report = uncounted;
+    // A printer that hangs up before it has reported the job's end goes on printing.
+    const isEarly = !this.isAskable && !this.report.end && !this.cut;
+    const awaitsPin = this.original?.locked && countPjlImpressions(this.report) === 0;
+    if (final === "completed" && (isEarly || awaitsPin)) this.report = emptyPjlReport;
     return final;
   }
 

@@ -1,7 +1,12 @@
 // The driver for socket: printers, which take a document wrapped in PJL over a raw TCP connection (usually
 // port 9100). A printer that answers PJL reports what it printed. With any other printer, the user is charged
 // for the pages that were sent, and the charge counts as unverified.
-import { canceledByUserReason, type Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  canceledByUserReason,
+  type Evidence,
+  printedNothingReason,
+  withReasons,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { createUnreachableFault, isFault, printerFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../driver-interface.ts";
@@ -158,7 +163,11 @@ async function transfer(
   };
   send().catch((error: unknown) => broken.abort(error));
   const final = await job.watch(stop);
-  if (final !== undefined) return buildPjlEvidence(job.report, final, job.sent.any);
+  if (final !== undefined) {
+    const evidence = buildPjlEvidence(job.report, final, job.sent.any);
+    // Without a report of its own, a job is aborted only because the printer's counter stood still.
+    return final === "aborted" && !job.report.end ? withReasons(evidence, [printedNothingReason]) : evidence;
+  }
   if (job.sent.any) {
     const finalState = await job.giveUp(signal.aborted);
     return buildPjlEvidence(job.report, finalState, true);

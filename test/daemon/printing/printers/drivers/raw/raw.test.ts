@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
 import { createRawPrinter } from "#printing/printers/drivers/raw/raw.ts";
 import { isFault } from "#runtime/faults.ts";
 import { createFastClock } from "#test/fakes/clock.ts";
@@ -108,7 +109,27 @@ for (const [name, options, impressions] of counting) {
 test("a document that the printer discards is not reported as printed", async (t) => {
   const { device } = await start(t, { pages: 0, omittedStatus: ["JOB"] });
   const evidence = await device.print(buildPrintOrder(2), createRecordingWatcher());
-  assert.deepEqual(evidence, { source: "pjl", final: "aborted", sent: true, impressions: 0 });
+  assert.deepEqual(evidence, {
+    source: "pjl",
+    final: "aborted",
+    sent: true,
+    impressions: 0,
+    reasons: ["printer-printed-nothing"],
+  });
+});
+
+test("a job that a calibrated printer ends without a page costs nothing, unless it waits there for a PIN", async (t) => {
+  const { device } = await start(t, { pages: 0 });
+  const counting = { perCopy: false, countsBlankBacks: false, calibratedAt: 1, source: "pjl" } as const;
+  const order = buildPrintOrder(2);
+  const judge = async (more: Partial<PrintOrder>) =>
+    judgeEvidence(
+      await device.print({ ...order, ...more }, createRecordingWatcher()),
+      order.expected,
+      counting,
+    );
+  assert.deepEqual(await judge({}), { impressions: 0, verified: true, none: true });
+  assert.equal((await judge({ original: { locked: true } })).impressions, 2);
 });
 
 test("a job on a printer with no back channel is charged as sent and marked unverified", async (t) => {
