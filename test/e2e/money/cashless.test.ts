@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { money } from "#domain/money/money.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
 import { CardOnReader, type MdbAdapter, VendingMachine } from "#test/fakes/devices/mdb-adapter.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
@@ -156,7 +157,7 @@ test("after a jam, the unspent part of a visitor's bank card payment becomes a v
   await waitForScreen(box, /to print/);
   await pressKeys(box, "##");
   await waitForScreen(box, /Hold your card/);
-  printer.vanish();
+  printer.refuse(operations.createJob, statuses.forbidden, 1);
   await holdCard(card);
   await until("the whole back on the card", async () => card.received.includes("D,END,-1") || undefined);
   assert.equal(card.balance, 970);

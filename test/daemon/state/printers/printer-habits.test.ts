@@ -10,11 +10,17 @@ import type { World } from "../world.ts";
 
 const readHall = (world: World): Printer => world.get(keys.printer(hall)) as Printer;
 
+function createProbedSchool(): World {
+  const world = createSchool();
+  world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
+  return world;
+}
+
 const report = (world: World, change: HabitChange, uri = readHall(world).uri): unknown =>
   world.must({ name: "report-printer", by, printer: hall, habits: { uri, ...change } });
 
 test("habits narrow a printer's capabilities, also after a poll, and forgetting them restores what it announced", () => {
-  const world = createSchool();
+  const world = createProbedSchool();
   const announced = readHall(world).capabilities;
   report(world, { learnt: ["ignores-sides", "ignores-color", "rejects:application/pdf"] });
   world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
@@ -26,12 +32,12 @@ test("habits narrow a printer's capabilities, also after a poll, and forgetting 
 });
 
 test("habits outlast a change of settings, but not another model or another address", () => {
-  const world = createSchool();
+  const world = createProbedSchool();
   const { uri } = readHall(world);
   report(world, { learnt: ["ipp-1.1"] });
   world.must({ name: "set-printer", by, printer: hall, uri, title: "Hall" });
   assert.deepEqual(readHall(world).habits, ["ipp-1.1"]);
-  const capabilities = { ...colorCapabilities, makeModel: "Another Press 9" };
+  const capabilities = { ...colorCapabilities, makeModel: "Another Model 9" };
   world.must({ name: "report-printer", by, printer: hall, capabilities });
   assert.equal(readHall(world).habits, undefined);
   report(world, { learnt: ["ipp-1.1"] });
@@ -41,7 +47,7 @@ test("habits outlast a change of settings, but not another model or another addr
 });
 
 test("no habit is stored while a box of the previous release may still read the printer", () => {
-  const world = createSchool();
+  const world = createProbedSchool();
   world.apply(new Map([["/q/meta", { level: previousRelease.level, incarnation: "i", currency: "EUR" }]]));
   report(world, { learnt: ["ignores-sides"] });
   assert.deepEqual([readHall(world).habits, readHall(world).capabilities?.duplex], [undefined, true]);
