@@ -15,6 +15,7 @@ import { createDelivery, type Delivery } from "./jobs/delivery.ts";
 import { deliverOriginals } from "./jobs/passthrough-delivery.ts";
 import type { Deliver } from "./jobs/release.ts";
 import { withAccountingCodes } from "./printers/accounting-codes.ts";
+import { withFailureEnded } from "./printers/calibrator.ts";
 import type { PrinterDevice } from "./printers/drivers/driver-interface.ts";
 import { openTrust } from "./printers/drivers/ipp/certificate-pinning.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
@@ -60,7 +61,7 @@ async function createMonitor(
   const { user } = config.snmp;
   const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: deriveSnmpUser(config.snmp) }) };
   const wrap = (device: PrinterDevice, name: PrinterName) =>
-    withAccountingCodes({ accounting, secrets: parts }, device, name);
+    withFailureEnded(parts, name, withAccountingCodes({ accounting, secrets: parts }, device, name));
   return new PrinterMonitor({
     ...extraParts,
     wrap,

@@ -76,8 +76,14 @@ function* listOfRecords({ accounting }: SecretParts): Iterable<StoredSecrets> {
   }
   for (const { id, url, secret } of accounting.query({ name: "webhooks" }))
     yield { kind: "webhook", name: id, title: url, observers: [], stored: [secret] };
-  for (const { name, title = name, snmp, accounting: code } of accounting.query({ name: "printers" }))
-    yield { kind: "printer", name, title, observers: "all", stored: [snmp?.keys, code?.sealed] };
+  for (const { name, title = name, snmp, login, accounting: code } of accounting.query({ name: "printers" }))
+    yield {
+      kind: "printer",
+      name,
+      title,
+      observers: "all",
+      stored: [snmp?.keys, code?.sealed, login?.sealed],
+    };
   const { folder } = accounting.query({ name: "scanning" });
   if (folder)
     yield { kind: "scans", name: "", title: folder.path, observers: "all", stored: [folder.secret] };

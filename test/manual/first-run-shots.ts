@@ -53,8 +53,8 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await page.getByRole("button", { name: say("first-run.calibration.print") }).click();
-      await page.getByText(say("first-run.calibration.done", { printer: "hall" })).waitFor();
+      await page.getByRole("button", { name: say("admin.printer.calibrate") }).click();
+      await page.getByText(say("calibration.open")).waitFor();
     },
     last: clickNext,
   },

@@ -81,8 +81,8 @@ export function directoryDestination(
  */
 export const isSamePrinterHost = (uri: string, other: string): boolean => hostOf(uri) === hostOf(other);
 
-/** Says whether a printer's accounting code, which travels with each job, may go to the printer's new address. */
-export const maySendAccountingCode = (typedFor: string, now: string): boolean =>
+/** Says whether a printer's accounting code and password, which travel with each job, may go to its new address. */
+export const maySendJobSecrets = (typedFor: string, now: string): boolean =>
   maySendSecret(printerDestination(typedFor), printerDestination(now));
 
 const printerDestination = (uri: string): SecretDestination =>

@@ -6,6 +6,7 @@ import type { IdentityStrength } from "../jobs/job.ts";
 import type { Hours } from "../limits/opening-hours.ts";
 import type { ReleaseMode } from "../people/user.ts";
 import type { PrinterAccounting } from "./accounting-code.ts";
+import type { CalibrationRecord } from "./calibration-record.ts";
 import type { DeviceIdentity } from "./device-identity.ts";
 import type { Capabilities } from "./printer-capabilities.ts";
 import type { Habit } from "./printer-habits.ts";
@@ -59,6 +60,8 @@ export interface Printer {
   readonly evidence?: EvidenceProfile;
   /** Set if the calibration print came out but the printer reported no pages. */
   readonly countsNothing?: true;
+  /** Its last calibration: why it failed, or what it printed and what a person saw. */
+  readonly calibration?: CalibrationRecord;
   /** What it was seen to refuse or ignore. `capabilities` has their effect. */
   readonly habits?: readonly Habit[];
   /** The media type in which it gets every document that the box can convert. Chosen by the box if absent. */

@@ -74,8 +74,10 @@ const listPrinterDiagnostics = (
   { accounting }: Core,
   conditions: readonly { readonly name: string }[],
 ): Promise<object[]> =>
-  mapInTurns(accounting.query({ name: "printers" }), ({ snmp: _, ...printer }) => ({
+  mapInTurns(accounting.query({ name: "printers" }), ({ snmp: _, login, accounting: code, ...printer }) => ({
     ...printer,
+    accounting: code && { make: code.make, payers: code.payers },
+    hasLogin: login && true,
     condition: conditions.find(({ name }) => name === printer.name),
   }));
 

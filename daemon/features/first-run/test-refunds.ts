@@ -5,10 +5,10 @@ import { join } from "node:path";
 import type { StartupCore } from "#core.ts";
 import type { JobId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
+import { testPageCount } from "#domain/printers/counting-rules.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { refundJob } from "#features/credit/index.ts";
-import { testPageCount } from "#printing/printers/calibration.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 

@@ -79,7 +79,7 @@ export async function readInbox(
   };
 }
 
-/** Replaces many findings of one code and level by the first of them. Optional calibrations take one line. */
+/** Replaces many findings of one code and level by the first of them. Uncalibrated printers take one line. */
 function foldFindings(tasks: Tasks): Tasks {
   const findings = tasks.filter((task) => task.kind === "finding");
   const kinds = Map.groupBy(findings, ({ finding: { code, level } }) => `${code} ${level}`);

@@ -35,6 +35,9 @@ export async function probeAddress(
   );
   const usable = suggestNames(context, printers);
   if (usable.length > 0) return { printers: await markMovedPrinters(context, usable) };
+  const locked = answers.find(({ trouble }) => trouble === "printer-wants-password");
+  if (locked)
+    return { printers: suggestNames(context, [{ name: locked.uri, uri: locked.uri, wantsPassword: true }]) };
   // Refuse a complete URI that is not allowed for a printer, or an address of this box itself.
   const [own] = answers.length === 1 ? answers : printers;
   const refused = own && context.printers.refuses(own.uri);

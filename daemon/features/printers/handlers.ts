@@ -1,7 +1,7 @@
 // The API handlers of the printers feature.
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
-import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import type { Language } from "#words/say.ts";
@@ -115,11 +115,15 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
       ? context.printers.testPage(params.printer, by)
       : notFound("printer", params.printer),
 
-  "POST /api/v1/printers/{printer}/calibration": async (context, { params }) => {
+  "POST /api/v1/printers/{printer}/calibration": async (context, { params, body, language }) => {
     if (!context.accounting.query({ name: "printer", printer: params.printer }))
       return notFound("printer", params.printer);
-    const counting = await context.printers.calibrate(params.printer);
-    return isRefusal(counting) ? counting : findPrinterView(context, params.printer);
+    const { attended = false, answers } = body;
+    if (answers && attended) return badInput("answers", "answers-alone");
+    const refusal = await (answers
+      ? context.printers.answerCalibration(params.printer, answers)
+      : context.printers.calibrate(params.printer, { language, isAttended: attended }));
+    return refusal ?? findPrinterView(context, params.printer, language);
   },
 
   // Queues, the addresses that users print to.

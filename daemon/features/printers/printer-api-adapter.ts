@@ -5,9 +5,11 @@ import type { Core } from "#core.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
+import type { Habit } from "#domain/printers/printer-habits.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { printTestPage } from "#printing/documents/test-page.ts";
+import { Calibrator } from "#printing/printers/calibrator.ts";
 import {
   allInterfaces,
   loopbackInterfaces,
@@ -35,11 +37,12 @@ export interface Printers
    * presents now is trusted. If the query fails, throws a `Fault` with the code "printer-failed".
    */
   readonly probe: PrinterMonitor["probeAndTrust"];
-  /**
-   * Prints test pages to learn how the printer counts pages, such as copies and blank backs, and records the
-   * result.
-   */
-  calibrate(printer: PrinterName): ReturnType<PrinterMonitor["calibrate"]>;
+  /** Prints test pages to learn whether the printer prints, how it counts and what it ignores. */
+  readonly calibrate: Calibrator["calibrate"];
+  /** Records what a person saw of the test pages. */
+  readonly answerCalibration: Calibrator["answer"];
+  /** Lists a printer's habits, also those that this box could not store yet. */
+  habitsOf(printer: PrinterName): readonly Habit[];
   /** Prints a free test page, and resolves when the printer reports that the job has ended. */
   testPage(printer: PrinterName, by: Actor): Promise<{ readonly done: true } | Refusal>;
   /**
@@ -92,11 +95,21 @@ export const chooseSearchInterfaces = ({
 }): SearchedInterfaces => (isReachable(listen, config) ? allInterfaces : loopbackInterfaces);
 
 export function createPrinterAccess(
-  { data, clock, random, log }: Core,
+  { data, box, accounting, clock, random, log }: Core,
   printing: Printing,
   trialLog?: TrialWatcher,
 ): Printers {
   const { monitor, delivery, pages, follow } = printing;
+  const calibrator = new Calibrator({
+    accounting,
+    box,
+    monitor,
+    delivery,
+    clock,
+    random,
+    log: log.child("printers"),
+    trialLog,
+  });
   return {
     refuses: (uri) => monitor.refuses(uri) ?? checkFolderAddress(uri, data),
     condition: (name) => monitor.condition(name),
@@ -108,7 +121,9 @@ export function createPrinterAccess(
     openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
     counted: (device) => pages.of(device),
     probe: (name) => monitor.probeAndTrust(name),
-    calibrate: (name) => monitor.calibrate(name, delivery, trialLog),
+    calibrate: (name, request) => calibrator.calibrate(name, request),
+    answerCalibration: (name, answers) => calibrator.answer(name, answers),
+    habitsOf: (name) => monitor.habits.of(name),
     testPage: (name, by) => printTestPage({ delivery, clock, random, log: log.child("printers") }, name, by),
     follow,
   };

@@ -1,11 +1,11 @@
 // Adds, changes and removes printers.
 import type { Core } from "#core.ts";
-import { maySendAccountingCode } from "#domain/access/secret-destination.ts";
+import { maySendJobSecrets } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { Printer, SnmpReader } from "#domain/printers/printing.ts";
-import { badInput, isRefusal } from "#domain/refusal.ts";
+import { badInput, isRefusal, refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { toClusterUri } from "#printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
@@ -13,11 +13,13 @@ import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts
 import { isFault } from "#runtime/faults.ts";
 import { toStoredSettings } from "#state/fields/printer-settings.ts";
 import { type Language, say } from "#words/index.ts";
+import { wayRoundSentence } from "#words/printing/ways-round.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reasonSentence } from "#words/reasons.ts";
 import { describeAnsweringDevice } from "./moved-printers.ts";
 import { parsePrinterAccounting } from "./printer-accounting.ts";
 import { findPrinterGroup } from "./printer-groups.ts";
+import { parsePrinterLogin } from "./printer-login.ts";
 import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 
@@ -35,7 +37,17 @@ export async function savePrinter(
   const refused = context.printers.refuses(settings.uri);
   if (refused) return refused;
   const uri = toClusterUri(context.box, settings.uri);
-  const { snmp: who, kept: sealedSettings, hours, groups: typed, accounting: coded, ...rest } = settings;
+  const {
+    snmp: who,
+    kept: sealedSettings,
+    hours,
+    groups: typed,
+    accounting: coded,
+    login: typedLogin,
+    ...rest
+  } = settings;
+  if ((rest.format || typedLogin?.user) && !context.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   // SNMP version 3 does not allow encryption without authentication.
   if (who?.encryption && who.password === "") return badInput("snmp.password", "too-short", { n: 8 });
   const snmp: SnmpReader | "none" | undefined =
@@ -44,16 +56,18 @@ export async function savePrinter(
   const groups = typed && [...new Set(typed.map((group) => findPrinterGroup(context, group) ?? group))];
   const saved = context.accounting.query({ name: "printer", printer: name });
   const before = saved?.accounting;
-  const isMoved = saved !== undefined && !maySendAccountingCode(saved.uri, uri);
+  const isMoved = saved !== undefined && !maySendJobSecrets(saved.uri, uri);
   const input = coded ?? (isMoved && before ? { make: before.make } : undefined);
   const accounting = input && parsePrinterAccounting(context.secrets, input, { uri, before, isMoved });
   if (isRefusal(accounting)) return accounting;
+  const login = typedLogin && parsePrinterLogin(context.secrets, typedLogin, { uri, before: saved?.login });
+  if (isRefusal(login)) return login;
   const changed = {
     ...restoreRemovedSettings(context, uri, sealedSettings),
     ...rest,
     ...open,
     uri,
-    ...defined({ groups, accounting }),
+    ...defined({ groups, accounting, login }),
     ...(await describeAnsweringDevice(context, saved, uri)),
   };
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
@@ -72,13 +86,16 @@ export function probePrinter(
     (error: unknown) => {
       if (!isFault(error)) throw error;
       if (error.trouble === "printer-replaced") return say(language, "doctor.printer-replaced", { name });
-      return say(language, "doctor.printer-silent", { uri });
+      const { trouble = "printer-unreachable" } = error;
+      if (trouble === "printer-unreachable") return say(language, "doctor.printer-silent", { uri });
+      const reason = reasonSentence(language, trouble) ?? trouble;
+      return `${say(language, "printer.not-reached", { reason })} ${wayRoundSentence(language, trouble)}`;
     },
   );
 }
 
 /**
- * Removes a printer. The result's `kept` holds the printer's settings and calibration, encrypted, so that
+ * Removes a printer. The result's `kept` holds the printer's settings, calibration and habits, encrypted, so that
  * the removal can be undone.
  */
 export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
@@ -89,9 +106,9 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
     .map((queue) => queue.name);
   const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
-  const { evidence, countsNothing } = printer ?? {};
+  const { evidence, countsNothing, calibration, habits } = printer ?? {};
   const sealedSettings = core.secrets.encrypt(
-    JSON.stringify({ ...toStoredSettings(printer ?? {}), evidence, countsNothing }),
+    JSON.stringify({ ...toStoredSettings(printer ?? {}), evidence, countsNothing, calibration, habits }),
   );
   return { ...outcome, kept: sealedSettings };
 }

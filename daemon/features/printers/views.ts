@@ -5,9 +5,11 @@ import { defined } from "#domain/defined.ts";
 import { type PriceProfile, type Prices, pricesAt } from "#domain/jobs/charges/price.ts";
 import { listOfferedValues, optionNames } from "#domain/jobs/options/option-choices.ts";
 import { zero } from "#domain/money/money.ts";
+import { countTestSheets, listOpenQuestions } from "#domain/printers/calibration-record.ts";
 import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue, SnmpReader } from "#domain/printers/printing.ts";
+import { findWayRound } from "#domain/printers/ways-round.ts";
 import type { ZoneFinding } from "#features/network/index.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { dayAt } from "#runtime/days.ts";
@@ -15,6 +17,8 @@ import { type Addresses, printAddress } from "#runtime/network/addresses.ts";
 import { type PlainSetting, pickPlainSettings } from "#state/fields/printer-settings.ts";
 import { fill, type Language } from "#words/index.ts";
 import { nameModel } from "#words/printing/printer-model.ts";
+import { calibrationFailureSentence } from "#words/printing/ways-round.ts";
+import { describeHabits } from "./habit-sentences.ts";
 import { listCurrentAlerts } from "./printer-alerts.ts";
 import type { QueueDriverView } from "./routes/drivers.ts";
 import type { PriceView } from "./routes/prices.ts";
@@ -39,14 +43,26 @@ const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "key
 
 /** Shows the optional settings, without their secrets. */
 function buildSettingsView(printer: Printer): Partial<PrinterView> {
-  const { groups, open, snmp, accounting } = printer;
+  const { groups, open, snmp, accounting, login } = printer;
   const values = {
     groups: groups && [...groups],
     hours: open?.hours.map(({ days, ...hours }) => ({ ...hours, ...(days ? { days: [...days] } : {}) })),
     snmp: snmp && omitSnmpKeys(snmp),
     accounting: accounting && { make: accounting.make, ...defined({ payers: accounting.payers }) },
+    login: login && { user: login.user },
   } satisfies Record<Exclude<ApiSetting, PlainSetting>, unknown>;
   return { ...pickPlainSettings(printer), ...defined(values) };
+}
+
+function buildCalibrationView({ calibration }: Printer, language: Language): PrinterView["calibration"] {
+  if (!calibration) return undefined;
+  const { at, failure: reason, printed } = calibration;
+  const failure =
+    reason === undefined
+      ? undefined
+      : { reason, way: findWayRound(reason), sentence: calibrationFailureSentence(language, reason) };
+  const questions = [...listOpenQuestions(calibration)];
+  return { at, questions, ...defined({ failure, sheets: printed && countTestSheets(printed) }) };
 }
 
 export function buildPrinterView(
@@ -57,6 +73,7 @@ export function buildPrinterView(
   const { capabilities, evidence, countsNothing, identity, formerModel } = printer;
   const condition = context.printers.condition(printer.name);
   const alerts = listCurrentAlerts(context, printer.name);
+  const habits = describeHabits(language, printer, context.printers.habitsOf(printer.name));
   return {
     name: printer.name,
     uri: printer.uri,
@@ -81,6 +98,8 @@ export function buildPrinterView(
     ...(evidence ? { evidence } : {}),
     ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
     ...(countsNothing ? { countsNothing } : {}),
+    ...defined({ calibration: buildCalibrationView(printer, language) }),
+    ...(habits.length > 0 ? { habits } : {}),
     state: condition.state,
     reasons: [...condition.reasons, ...(condition.snmp ? [condition.snmp] : [])],
     supplies: (condition.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),

@@ -1,175 +1,163 @@
-// Learns how a printer counts pages, from one small test print: 3 pages, duplex, 2 copies, one page in
-// colour. If several ways of counting fit the result, the printer stays uncalibrated and its counts stay
-// unverified. Some printers report the pages of only one copy. Such a report is accepted only if the
-// printer's sheet count shows that both copies printed. Otherwise the box stops relying on this printer to
-// make copies, and makes them itself.
+// Prints a printer's test pages: 3 pages, duplex, 2 copies, one page in colour. What follows from them is in
+// `daemon/domain/printers/calibration-record.ts`.
 
+import { defined } from "#domain/defined.ts";
 import type { ReservationId } from "#domain/ids.ts";
-import type { Evidence, EvidenceProfile } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
+import { concludeCalibration, type PrintedTest } from "#domain/printers/calibration-record.ts";
+import { testPageCount } from "#domain/printers/counting-rules.ts";
 import { capabilitiesForFormat } from "#domain/printers/format-support.ts";
 import {
   type Capabilities,
-  type Feature,
+  ensuresGray,
   listUnsupportedFeatures,
 } from "#domain/printers/printer-capabilities.ts";
-import type { Clock } from "#runtime/clock.ts";
-import { writeSimplePdf } from "../documents/plain-pdf.ts";
+import { type Language, say } from "#words/say.ts";
+import { toPdfString, writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
 
-/** Why calibration failed. `lacks` means that the printer cannot print the test page as required. */
-export type CalibrationFailure =
-  | "lacks"
-  | "passes-on"
-  | "not-finished"
-  | "nothing-counted"
-  | "ambiguous"
-  | "counts-in-no-known-way";
-
-export interface Calibration {
-  readonly profile?: EvidenceProfile;
-  readonly why?: CalibrationFailure;
-  /** What the printer reported for the last test print. */
-  readonly evidence?: Evidence;
-  /** If `why` is `lacks`: the IPP features that the printer is missing. */
-  readonly lacks?: readonly Feature[];
+export interface TestRequest {
+  /** The language of the text on the pages. */
+  readonly language: Language;
+  /** Somebody will look at the sheets. Only then are those printed of which the printer can say nothing. */
+  readonly isAttended: boolean;
 }
 
-export const testPageCount = 3;
-
-export interface TestPrint {
-  readonly copies: number;
-  readonly duplex: boolean;
-}
-
-type CountingRule = Omit<EvidenceProfile, "calibratedAt">;
-
-/**
- * Lists the ways in which a printer might count pages. For each, `shows` is the count that the printer would
- * report for one copy of the test print.
- */
-const listCountingRules = (
-  duplex: boolean,
-): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
-  { shows: testPageCount, counting: { perCopy: false, countsBlankBacks: false } },
-  ...(duplex
-    ? [
-        { shows: testPageCount + (testPageCount % 2), counting: { perCopy: false, countsBlankBacks: true } },
-        {
-          shows: sheetsInCopy(duplex),
-          counting: { perCopy: false, countsBlankBacks: false, inSheets: true as const },
-        },
-      ]
-    : []),
-];
-
-const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(testPageCount / 2) : testPageCount);
-
-/**
- * Finds the one way of counting pages that explains what the printer reported, or returns why there is none.
- */
-export function deriveProfile(
-  evidence: Evidence,
-  { copies, duplex }: TestPrint,
-): CountingRule | Exclude<CalibrationFailure, "lacks" | "passes-on"> {
-  if (evidence.final !== "completed") return "not-finished";
-  const { impressions, sheets } = evidence;
-  const hasAllSheets = sheets === copies * sheetsInCopy(duplex);
-  if (!impressions) {
-    if (hasAllSheets) return { perCopy: false, countsBlankBacks: false };
-    return sheets === sheetsInCopy(duplex)
-      ? { perCopy: false, countsBlankBacks: false, singleCopies: true }
-      : "nothing-counted";
-  }
-  const rules = listCountingRules(duplex);
-  const ofAllCopies = rules
-    .filter(({ shows }) => shows * copies === impressions)
-    .map(({ counting }) => counting);
-  // Rule out counting in sheets if the printer's own sheet counter contradicts it.
-  const ofOneCopy = rules
-    .filter(
-      ({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets),
-    )
-    .map(
-      ({ counting }): CountingRule =>
-        hasAllSheets
-          ? { ...counting, perCopy: true, copiesProven: true }
-          : { ...counting, singleCopies: true },
-    );
-  const [only, another] = [...ofAllCopies, ...ofOneCopy];
-  if (only === undefined) return "counts-in-no-known-way";
-  return another === undefined ? only : "ambiguous";
-}
-
-export interface CalibrationDeps {
+export interface TestDeps {
   readonly device: PrinterDevice;
-  readonly clock: Clock;
   /** Creates a unique reference for each test print, distinct from any reservation id. */
   readonly reference: () => ReservationId;
 }
 
+export type TestOutcome =
+  | { readonly printed: PrintedTest }
+  /** The reasons why the pages did not come out, of which there may be none. */
+  | { readonly failed: readonly string[] }
+  /** A print server, which counts nothing and was sent nothing. */
+  | { readonly passesOn: true };
+
+/** Says whether a print came out whole, by the printer's word. */
+export const isPrintedWhole = ({ final, reasons = [] }: Evidence): boolean =>
+  final === "completed" && !reasons.includes("printer-printed-nothing");
+
+const pdf = "application/pdf";
+
 /**
- * Calibrates a printer with a test print of 2 copies. If the result is ambiguous, a second test print of 3
- * copies follows. For example, a count of 4 could be the sides of one copy including its blank back, or the
- * sheets of both copies.
+ * Prints 2 copies of the test pages. If the count is ambiguous, a second test print of 3 copies follows. For
+ * example, a count of 4 could be the sides of one copy including its blank back, or the sheets of both copies.
  */
-export async function calibrate(
-  { device, clock, reference }: CalibrationDeps,
+export async function printTestPages(
+  { device, reference }: TestDeps,
+  { language, isAttended }: TestRequest,
   watcher: Pick<JobWatcher, "progress" | "signal">,
-): Promise<Calibration> {
+): Promise<TestOutcome> {
   const capabilities = await device.capabilities(watcher.signal);
-  if (capabilities.passesOn) return { why: "passes-on" };
-  const support = capabilitiesForFormat(capabilities, "application/pdf");
-  const maxCopies = Math.min(support.copies, 3);
-  // If the printer can make copies only in formats other than the test print's, such as photos, this test
-  // cannot check how it counts copies. The box then makes all copies itself.
-  const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
-  for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
-    const print = { copies, duplex: support.duplex };
-    const order = buildTestOrder(print, capabilities, reference());
-    const lacks = listUnsupportedFeatures(order.ticket, order.format, capabilities);
-    if (lacks.length > 0) return { why: "lacks", lacks };
-    const evidence = await device.print(order, { ...watcher, started: async () => undefined });
-    const derived = deriveProfile(evidence, print);
-    if (typeof derived === "object")
-      return {
-        profile: { ...derived, ...untested, calibratedAt: clock.now(), source: evidence.source },
-        evidence,
-      };
-    if (derived !== "ambiguous" || copies === maxCopies) return { why: derived, evidence };
+  if (capabilities.passesOn && !isAttended) return { passesOn: true };
+  const print = (pages: TestPages): Promise<Evidence> =>
+    device.print(buildOrder(pages, reference()), { ...watcher, started: async () => undefined });
+  const maxCopies = capabilitiesForFormat(capabilities, pdf).copies;
+  let pages = composeTestPages(capabilities, Math.min(maxCopies, 2), language);
+  const lacks = listUnsupportedFeatures(pages.ticket, pdf, capabilities);
+  if (lacks.length > 0)
+    return { failed: [lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot"] };
+  let evidence = await print(pages);
+  let printed = describeTest(capabilities, pages.ticket, evidence);
+  if (isPrintedWhole(evidence) && maxCopies > 2 && concludeCalibration(printed).counting === "ambiguous") {
+    pages = composeTestPages(capabilities, 3, language);
+    evidence = await print(pages);
+    printed = { ...describeTest(capabilities, pages.ticket, evidence), earlierCopies: printed.copies };
   }
-  return { why: "ambiguous" };
+  // For a printer that is not sure to print black, the box converts documents to grey anyway.
+  if (isPrintedWhole(evidence) && isAttended && capabilities.color && ensuresGray(capabilities)) {
+    evidence = await print(composeBlackSheet(language));
+    printed = { ...printed, hasBlackSheet: true };
+  }
+  return isPrintedWhole(evidence) ? { printed } : { failed: evidence.reasons ?? [] };
 }
 
-function buildTestOrder(
-  { copies, duplex }: TestPrint,
+function describeTest(
   capabilities: Capabilities,
-  reference: ReservationId,
-): PrintOrder {
-  const bytes = buildCalibrationPdf();
-  const color: Ticket["color"] =
-    capabilities.color && capabilities.colorModes?.includes("color") ? "color" : "auto";
+  { copies, sides }: Ticket,
+  evidence: Evidence,
+): PrintedTest {
+  const { source, impressions, sheets, reasons = [] } = evidence;
   return {
-    reference,
-    title: "Quoin calibration",
-    user: "quoin",
-    format: "application/pdf",
-    bytes: bytes.length,
-    ticket: { copies, sides: duplex ? "two-sided-long-edge" : "one-sided", color, numberUp: 1 },
-    expected: { impressions: testPageCount * copies, copies, duplex },
-    inOneJob: true,
-    document: async function* () {
-      yield bytes;
-    },
+    copies,
+    duplex: sides !== "one-sided",
+    hasRedPage: capabilities.color,
+    hasBlackSheet: false,
+    ...(copies === 1 && capabilities.copies > 1 ? { areCopiesUntested: true } : {}),
+    ...(reasons.includes("sides-ignored") ? { admitsOneSide: true } : {}),
+    source,
+    counts: capabilities.passesOn ? {} : defined({ impressions, sheets }),
   };
 }
 
-/** Three pages, the second in colour. */
-export const buildCalibrationPdf = (title = "Quoin calibration"): Uint8Array =>
+interface TestPages {
+  readonly bytes: Uint8Array;
+  readonly pageCount: number;
+  readonly ticket: Ticket;
+}
+
+const title = "Quoin calibration";
+
+function composeTestPages(capabilities: Capabilities, copies: number, language: Language): TestPages {
+  const { duplex } = capabilitiesForFormat(capabilities, pdf);
+  const color = capabilities.color && capabilities.colorModes?.includes("color") ? "color" : "auto";
+  const keep = say(language, "calibration.page.keep");
+  const notes = [
+    [keep, say(language, "calibration.page.copies", { n: copies })],
+    [
+      ...(capabilities.color ? [say(language, "calibration.page.red")] : []),
+      ...(duplex ? [say(language, "calibration.page.back")] : []),
+    ],
+    [keep],
+  ];
+  return {
+    bytes: buildCalibrationPdf(title, notes),
+    pageCount: testPageCount,
+    ticket: { copies, sides: duplex ? "two-sided-long-edge" : "one-sided", color, numberUp: 1 },
+  };
+}
+
+const red = "1 0 0 rg ";
+
+function composeBlackSheet(language: Language): TestPages {
+  const notes = [say(language, "calibration.page.keep"), say(language, "calibration.page.black")];
+  return {
+    bytes: writeSimplePdf([`${drawText(title, notes)} ${red}72 500 96 96 re f`]),
+    pageCount: 1,
+    ticket: { copies: 1, sides: "one-sided", color: "monochrome", numberUp: 1 },
+  };
+}
+
+const buildOrder = ({ bytes, pageCount, ticket }: TestPages, reference: ReservationId): PrintOrder => ({
+  reference,
+  title,
+  user: "quoin",
+  format: pdf,
+  bytes: bytes.length,
+  ticket,
+  expected: {
+    impressions: pageCount * ticket.copies,
+    copies: ticket.copies,
+    duplex: ticket.sides !== "one-sided",
+  },
+  inOneJob: true,
+  document: async function* () {
+    yield bytes;
+  },
+});
+
+const drawText = (heading: string, notes: readonly string[] = []): string =>
+  `BT /F 24 Tf 72 720 Td (${heading}) Tj${notes.map((note) => ` /F 14 Tf 0 -32 Td ${toPdfString(note)} Tj`).join("")} ET`;
+
+/** Three pages, the second in colour. `notes` has the lines under each page's heading. */
+export const buildCalibrationPdf = (heading = title, notes: readonly string[][] = []): Uint8Array =>
   writeSimplePdf(
     Array.from(
       { length: testPageCount },
-      (_, i) =>
-        `${i === 1 ? "1 0 0 rg " : ""}BT /F 24 Tf 72 720 Td (${title} ${i + 1}/${testPageCount}) Tj ET`,
+      (_, i) => `${i === 1 ? red : ""}${drawText(`${heading} ${i + 1}/${testPageCount}`, notes[i])}`,
     ),
   );

@@ -4,26 +4,22 @@
 import type { Accounting } from "#accounting.ts";
 import { isSamePrinterHost } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
-import type { BoxId, PrinterName, ReservationId } from "#domain/ids.ts";
-import type { CountingProfile } from "#domain/jobs/charges/page-count-evidence.ts";
+import type { BoxId, PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { type DeviceIdentity, identityOf, type SeenDevice } from "#domain/printers/device-identity.ts";
 import type { MeterValues } from "#domain/printers/meter-reading.ts";
-import { toOwnHost } from "#domain/printers/metered-device.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { asAnnounced } from "#domain/printers/printer-habits.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
 import { deviceOf, type Printer, type PrinterLogin, type SnmpReader } from "#domain/printers/printing.ts";
 import { isPrinterWorking } from "#domain/printers/state-reasons.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { authorityOf } from "#ipp-protocol/connection.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { isFault, type PrinterTrouble, printerFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import { type Random, uuidv7 } from "#runtime/random.ts";
-import type { Delivery } from "../jobs/delivery.ts";
-import { calibrate } from "./calibration.ts";
+import type { Random } from "#runtime/random.ts";
 import { createReplacedFault, DeviceWatch, isOtherModel } from "./device-watch.ts";
 import type { PrinterDevice, Progress } from "./drivers/driver-interface.ts";
 import { trustWithoutPinning } from "./drivers/ipp/certificate-pinning.ts";
@@ -32,7 +28,6 @@ import { isHostBased } from "./drivers/usb/usb.ts";
 import { HabitBook } from "./habit-book.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
 import { decryptSnmpUser, type SnmpUser } from "./snmp/user.ts";
-import type { TrialWatcher } from "./trial-watcher.ts";
 
 export interface PrinterCondition {
   readonly name: PrinterName;
@@ -66,10 +61,6 @@ const wakeTimeoutMs = 25_000;
  * asleep, the previous poll has woken it.
  */
 const unreachableTimeoutMs = 5_000;
-/**
- * Enough for the calibration print (two duplex copies of three pages) on the slowest printer still in use.
- */
-const calibrationTimeoutMs = 3 * 60_000;
 /**
  * How often capabilities are refreshed. They change with hardware options or firmware, and prices depend on
  * them.
@@ -267,52 +258,6 @@ export class PrinterMonitor {
     return this.#seen(name).state === "unreachable" ? unreachableTimeoutMs : wakeTimeoutMs;
   }
 
-  /** Calibrates the printer, with exclusive use of it. */
-  async calibrate(
-    name: PrinterName,
-    delivery: Pick<Delivery, "runExclusive">,
-    trialLog?: TrialWatcher,
-  ): Promise<CountingProfile | Refusal> {
-    const { clock, random } = this.#deps;
-    const signal = clock.timeout(calibrationTimeoutMs);
-    const reference = (): ReservationId => `calibration.${uuidv7(clock.now(), random)}` as ReservationId;
-    const refuseCalibration = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
-    if (this.#watch.isReplaced(name)) return refuseCalibration("printer-replaced");
-    const result = await delivery
-      .runExclusive(name, signal, async (device) => {
-        const uri = this.addressOf(name);
-        const snmp = this.#deps.accounting.query({ name: "printer", printer: name })?.snmp;
-        const watched = trialLog?.begin(uri, { host: toOwnHost(deviceOf({ uri })), snmp });
-        await watched?.ready;
-        const found = await calibrate({ device, clock, reference }, { progress: () => {}, signal }).catch(
-          (error: unknown) => {
-            watched?.end({
-              part: "calibration",
-              failure: (isFault(error) && error.trouble) || "not-finished",
-            });
-            throw error;
-          },
-        );
-        const { impressions, sheets } = found.evidence ?? {};
-        watched?.end({ part: "calibration", counted: impressions, sheets, failure: found.why });
-        return found;
-      })
-      .catch((error: unknown) => {
-        if (!isFault(error) || error.trouble === undefined) throw error;
-        this.#deps.log.warn("printer not calibrated", { printer: name, error });
-        return refuseCalibration(error.trouble);
-      });
-    if (isRefusal(result)) return result;
-    if (result.lacks)
-      return refuseCalibration(
-        result.lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot",
-      );
-    if (result.why === "nothing-counted" || result.why === "passes-on")
-      return (await this.#report({ printer: name, countsNothing: true }, true)) ?? "none";
-    if (!result.profile) return refuseCalibration(`calibration-${result.why ?? "not-finished"}`);
-    return (await this.#report({ printer: name, evidence: result.profile }, true)) ?? result.profile;
-  }
-
   conditions(): readonly PrinterCondition[] {
     return this.#deps.accounting.query({ name: "printers" }).map(({ name }) => this.condition(name));
   }
@@ -444,10 +389,7 @@ export class PrinterMonitor {
 
   /** Writes to the replicated state only if something changed, so that polling does not grow the store. */
   async #report(
-    report: { printer: PrinterName; capabilities?: Capabilities } & Pick<
-      Printer,
-      "evidence" | "countsNothing"
-    >,
+    report: { printer: PrinterName; capabilities: Capabilities },
     changed: boolean,
   ): Promise<Refusal | undefined> {
     if (!changed) return undefined;

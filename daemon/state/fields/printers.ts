@@ -81,6 +81,7 @@ export const printerFields = {
   formerModel: "internal",
   evidence: "internal",
   countsNothing: "internal",
+  calibration: "internal",
   habits: "internal",
 } as const satisfies PrinterTable;
 

@@ -27,7 +27,15 @@ import type { StateReader } from "../storage/reader.ts";
 const maxUncompared = 3;
 
 /** An `internal` field of a printer counts as a difference unless it is listed here. */
-const uncompared = new Set([...uncomparedSettings, "name", "version", "evidence", "identity", "habits"]);
+const uncompared = new Set([
+  ...uncomparedSettings,
+  "name",
+  "version",
+  "evidence",
+  "calibration",
+  "identity",
+  "habits",
+]);
 
 /** Returns a text that is equal for printers with the same equipment. */
 function describeEquipment(printer: Printer): string {

@@ -384,7 +384,7 @@ export const problems = {
   "detail.needs-driver":
     "it needs its maker's driver. Add it to CUPS, then give its address: ipp://localhost/printers/name",
   "detail.query": "nothing may follow a ?",
-  "detail.password": "it can't contain a password",
+  "detail.password": "it can't contain a password. Use the setting “Printer's password”",
   "detail.search-domain": "this is not a domain such as example.local",
   "detail.network-address": "this is neither a machine's name nor its address",
   "detail.ipv4": "an IPv4 address of a machine, such as 192.168.1.20",

@@ -425,7 +425,8 @@ export const problems: Translation<typeof english> = {
   "detail.needs-driver":
     "elle a besoin du pilote de son fabricant. Ajoutez-la à CUPS, puis donnez son adresse : ipp://localhost/printers/nom",
   "detail.query": "rien ne peut suivre un ?",
-  "detail.password": "elle ne peut pas contenir de mot de passe",
+  "detail.password":
+    "elle ne peut pas contenir de mot de passe. Utilisez le réglage « Mot de passe de l'imprimante »",
   "detail.search-domain": "ce n'est pas un domaine comme exemple.local",
   "detail.network-address": "ce n'est ni un nom ni une adresse de machine",
   "detail.ipv4": "une adresse IPv4 de machine, comme 192.168.1.20",

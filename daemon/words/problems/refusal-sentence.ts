@@ -6,6 +6,7 @@ import { unprintedSentence } from "../printing/print-end.ts";
 import { joinConditions } from "../printing/rule-conditions.ts";
 import { effectText } from "../printing/rule-effect.ts";
 import { sizeText } from "../printing/size-change.ts";
+import { wayRoundSentence } from "../printing/ways-round.ts";
 import { reasonSentence } from "../reasons.ts";
 import { fill, isKey, type Language, type PlaceholderValue } from "../say.ts";
 import { explainConnectionLine } from "./connection-failure.ts";
@@ -45,6 +46,8 @@ export function refusalSentence(
   }
   const counted = facts["afterOthers"] ? `${fill(language, "way.together", values)} ` : "";
   const sentence = counted + fill(language, message?.key ?? "fault.bug", values);
+  if (refusal.refused === "printer-not-calibrated" && facts["reason"] !== undefined)
+    return `${sentence} ${wayRoundSentence(language, String(facts["reason"]))}`;
   return refusal.refused === "quota-reached" && facts["renews"] !== undefined
     ? `${sentence} ${fill(language, "way.renews", values)}`
     : sentence;

@@ -27,6 +27,7 @@ const forOperators = [
   /^(connection|step|trial|rule\.do)\.(?!black$)/,
   /^reason\.(calibration-|snmp-|test-page-|printer-needs-driver)/,
   /^approval\.(?!approve$)/,
+  /^calibration\./,
   /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,
   /^right\.(?!(print|print-color|copy|copy-color|scan-\w+|i?fax)$)/,
   /^thing\.(?!(activity|visit|account|card|code|document|job|printer|budget|queue|receipt|user|payment|order|scan)$)/,

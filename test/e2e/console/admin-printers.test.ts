@@ -99,8 +99,8 @@ test("a printer's console page says that the box duplicates pages itself once ca
 }, async (t) => {
   const { box } = await startHall(t, { printer: { ignoresCopies: true } });
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
-  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall&tab=settings");
-  await page.getByText("produits par le boîtier").waitFor();
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall");
+  await page.getByText("Le boîtier les produit.").waitFor();
   await picture("admin-printer-single-copies");
 });
 

@@ -111,7 +111,9 @@ async function setUpOffice(window: Window, box: BoxProcess, printerUri: string):
   await press(page, "Continue");
   await page.getByLabel(/name or address/i).fill(printerUri);
   await press(page, "Find");
-  await press(page, "Add and continue");
+  await press(page, "Add this printer");
+  await page.getByRole("button", { name: "Calibrate" }).waitFor();
+  await press(page, "Continue");
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Choose a file")]);
   await chooser.setFiles({ name: "staff.csv", mimeType: "text/csv", buffer: staffList });
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, /^Create 80 accounts/)]);

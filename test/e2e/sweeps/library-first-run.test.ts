@@ -75,7 +75,9 @@ async function setUpPrinting({ page, act, fill, press, see, show }: Hand, printe
   await press("Continuer");
   await fill("Nom ou adresse de l'imprimante", printer);
   await press("Chercher");
-  await press("Ajouter et continuer");
+  await press("Ajouter cette imprimante");
+  await see("Vérifiez que cette imprimante imprime");
+  await press("Continuer");
   await see("Vos prix");
   await press("Continuer");
 }

@@ -63,7 +63,9 @@ export function createFakePrinters(
     calibrate: async (printer) => {
       const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: clock.now() };
       await execute({ name: "report-printer", by: { kind: "box", name: box }, printer, evidence });
-      return evidence;
+      return undefined;
     },
+    answerCalibration: async () => undefined,
+    habitsOf: (printer) => query({ name: "printer", printer })?.habits ?? [],
   };
 }

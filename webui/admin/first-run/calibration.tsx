@@ -1,34 +1,17 @@
-// A printer that the setup wizard added, with the button that calibrates it, so that users pay for exactly what
-// was printed.
-import { Group, Stack, Text } from "@mantine/core";
-import { useApiAction } from "#shared/actions.ts";
-import { ActionButton } from "#shared/buttons.tsx";
-import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+// A printer that the setup wizard added, with its calibration, which shows that it prints.
+import { Stack, Text } from "@mantine/core";
+import type { PrinterView } from "#features/printers/routes/printers.ts";
+import { PrinterCalibration, useCalibrating } from "../printers/printer/printer-calibration.tsx";
 
-export function AddedPrinter({ name, title }: { readonly name: string; readonly title: string }) {
-  const { say } = useWords();
-  const calibrate = useApiAction("POST /api/v1/printers/{printer}/calibration", {
-    params: { printer: name },
-  });
+export function AddedPrinter({ printer }: { readonly printer: PrinterView }) {
+  const { name, title = name } = printer;
+  const calibrating = useCalibrating(name);
   return (
     <Stack gap={4} role="group" aria-label={title}>
-      <Group justify="space-between" wrap="nowrap">
-        <Text fw={500} truncate>
-          {title}
-        </Text>
-        <ActionButton action={calibrate} size="xs" flex="none">
-          {say("first-run.calibration.print")}
-        </ActionButton>
-      </Group>
-      <Text size="sm" role="status">
-        {calibrate.isPending && say("first-run.calibration.running")}
-        {calibrate.data &&
-          say(`first-run.calibration.${calibrate.data.countsNothing ? "nothing" : "done"}`, {
-            printer: title,
-          })}
+      <Text fw={500} truncate>
+        {title}
       </Text>
-      <ProblemNotice error={calibrate.error} />
+      <PrinterCalibration printer={printer} calibrating={calibrating} />
     </Stack>
   );
 }

@@ -9,12 +9,13 @@ import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { TitledNameInput, titleToStore } from "../parts/inputs/name-input.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { PrinterSearch } from "../printers/find-printer.tsx";
 import { PrinterContactNotice } from "../printers/printer/printer-form.tsx";
+import { isPasswordRefused, noLogin, PrinterLogin } from "../printers/printer/printer-login.tsx";
 import { AddedPrinter } from "./calibration.tsx";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
@@ -22,13 +23,13 @@ import type { StepProps } from "./step-props.ts";
 
 const formId = "printer";
 const maxShownPrinters = 20;
-const noPrinter = { uri: "", name: "", title: "" };
+const noPrinter = { uri: "", name: "", title: "", login: noLogin, wantsPassword: false };
 
 async function addPrinter(printer: typeof noPrinter, newQueue: string) {
-  const { name, uri } = printer;
+  const { name, uri, login } = printer;
   const added = await callApi("PUT /api/v1/printers/{printer}", {
     params: { printer: name },
-    body: { uri, title: titleToStore(printer) },
+    body: { uri, title: titleToStore(printer), ...(login.user === "" ? {} : { login }) },
   });
   const { queues } = await callApi("GET /api/v1/queues");
   // All printers share one queue that holds jobs until their owner releases them.
@@ -56,10 +57,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
   });
   const add = useAction(
     (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
-    () => form.reset(),
-  );
-  const addAndContinue = form.onSubmit((printer) =>
-    add.mutate(printer, { onSuccess: ({ reached }) => reached && next() }),
+    ({ printer }) => (isPasswordRefused(printer) ? form.set("wantsPassword")(true) : form.reset()),
   );
   const { data } = add;
   const isHalfAdded = add.isError && printers.some(({ name }) => name === add.variables.name);
@@ -76,14 +74,9 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
             {say("first-run.next")}
           </Button>
         ) : (
-          <>
-            <Button variant="default" type="submit" form={formId} disabled={!isChosen || add.isPending}>
-              {say("first-run.printer.add")}
-            </Button>
-            <Button onClick={() => addAndContinue()} loading={add.isPending} disabled={!isChosen}>
-              {say("first-run.printer.add-last")}
-            </Button>
-          </>
+          <Button type="submit" form={formId} loading={add.isPending} disabled={!isChosen}>
+            {say("first-run.printer.add")}
+          </Button>
         )
       }
     >
@@ -92,8 +85,8 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           <PrinterSearch
             key={printers.length}
             chosen={form.values.uri}
-            choose={({ uri, suggested, suggestedTitle }) =>
-              form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested })
+            choose={({ uri, suggested, suggestedTitle, wantsPassword = false }) =>
+              form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested, wantsPassword })
             }
           />
           <Form action={add} onSubmit={form.onSubmit((printer) => add.mutate(printer))} id={formId}>
@@ -104,6 +97,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
                 hint={say("first-run.printer.name")}
               />
             )}
+            {form.values.wantsPassword && <PrinterLogin {...form.bind("login")} />}
           </Form>
           {form.errors["name"] && <Input.Error role="alert">{form.errors["name"]}</Input.Error>}
           <ProblemNotice error={add.error} />
@@ -111,7 +105,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           {data && !data.reached && (
             <>
               <PrinterContactNotice {...data} />
-              <Text>{say("first-run.printer.anyway")}</Text>
+              {!isPasswordRefused(data.printer) && <Text>{say("first-run.printer.anyway")}</Text>}
             </>
           )}
           <Anchor component={Link} href="/admin/queues#print-servers" size="sm">
@@ -128,10 +122,9 @@ function AddedPrinters({ printers }: { readonly printers: readonly PrinterView[]
   const { say } = useWords();
   return (
     <Section isBare title={say("first-run.printer.added")}>
-      {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
-        <AddedPrinter key={name} name={name} title={title ?? name} />
+      {printers.slice(0, maxShownPrinters).map((printer) => (
+        <AddedPrinter key={printer.name} printer={printer} />
       ))}
-      <Hint>{say("first-run.calibration.what")}</Hint>
     </Section>
   );
 }

@@ -16,6 +16,11 @@ export const printerPages: readonly ConsolePage[] = [
       { codes: ["printer-replaced", "printer-model"], label: "admin.fix.see-printer", at: printerUrl },
       { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerUrl },
       {
+        codes: ["printer-test-failed", "printer-test-unconfirmed"],
+        label: "admin.fix.see-printer",
+        at: printerUrl,
+      },
+      {
         codes: ["printer-copies-unproven", "printer-uncalibrated"],
         label: "admin.fix.calibrate",
         at: printerUrl,

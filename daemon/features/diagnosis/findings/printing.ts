@@ -4,6 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { hasStrength } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
+import { listOpenQuestions } from "#domain/printers/calibration-record.ts";
 import { hasUnprovenCopies } from "#domain/printers/format-support.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
 import { countingOf, type Printer } from "#domain/printers/printing.ts";
@@ -16,6 +17,7 @@ import { placeCharges } from "#words/place-usage.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
 import { standstillSentence } from "#words/printing/standstill.ts";
 import { supplyName } from "#words/printing/supplies.ts";
+import { wayRoundSentence } from "#words/printing/ways-round.ts";
 import { fill, type Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
@@ -126,9 +128,7 @@ export function* checkPrinters(core: Core, status: BoxStatus, language: Language
       const models = { former: printer.formerModel, model: printer.capabilities?.makeModel ?? "" };
       yield { level: "needs", code: "printer-model", subject: printer.name, facts: { ...facts, ...models } };
     }
-    if (printer.capabilities && !isCalibrated(printer)) {
-      yield { level: "advice", code: "printer-uncalibrated", subject: printer.name, facts };
-    }
+    yield* checkCalibration(printer, language);
     if (hasUnprovenCopies(printer.evidence))
       yield { level: "advice", code: "printer-copies-unproven", subject: printer.name, facts };
     if (condition?.snmp && condition.snmp !== "snmp-locked") {
@@ -137,6 +137,23 @@ export function* checkPrinters(core: Core, status: BoxStatus, language: Language
     }
     if (condition) yield* checkSupplies(condition, language);
   }
+}
+
+/** Reports a printer that is not known to print: its calibration failed, is unconfirmed, or was never made. */
+function* checkCalibration(printer: Printer, language: Language): Iterable<FindingFacts> {
+  const { name, uri, calibration } = printer;
+  if (calibration?.failure !== undefined)
+    yield {
+      level: "needs",
+      code: "printer-test-failed",
+      subject: name,
+      facts: { name, reason: standstillSentence(language, [calibration.failure]) },
+      remedy: wayRoundSentence(language, calibration.failure),
+    };
+  else if (listOpenQuestions(calibration).includes("cameOut"))
+    yield { level: "advice", code: "printer-test-unconfirmed", subject: name, facts: { name } };
+  else if (printer.capabilities && !isCalibrated(printer))
+    yield { level: "advice", code: "printer-uncalibrated", subject: name, facts: { name, uri } };
 }
 
 /**

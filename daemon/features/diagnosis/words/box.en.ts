@@ -50,7 +50,11 @@ export const box = {
   "doctor.printer-copies-unproven": "{name} may have printed one copy where several were charged.",
   "doctor.printer-copies-unproven.remedy":
     "The box now makes its copies. To check the printer: quoin printer calibrate {name}",
-  "doctor.printer-uncalibrated": "{name} isn't calibrated. That is optional.",
+  "doctor.printer-test-failed": "{name} failed its test print: {reason}.",
+  "doctor.printer-test-unconfirmed":
+    "{name} is calibrated, but nobody has confirmed that its test pages came out.",
+  "doctor.printer-test-unconfirmed.remedy": "Look at the sheets, then answer: quoin printer answer {name}",
+  "doctor.printer-uncalibrated": "{name} isn't calibrated.",
   "doctor.printer-uncalibrated.remedy": "Put paper in, then: quoin printer calibrate {name}",
   "doctor.snmp-anywhere":
     "Your SNMP community or user goes to any printer that someone adds or searches for.",

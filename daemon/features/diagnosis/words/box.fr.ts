@@ -55,7 +55,12 @@ export const box: Translation<typeof english> = {
     "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
   "doctor.printer-copies-unproven.remedy":
     "Le boîtier produit désormais ses exemplaires. Pour la vérifier : quoin printer calibrate {name}",
-  "doctor.printer-uncalibrated": "{name} n'est pas étalonnée. C'est facultatif.",
+  "doctor.printer-test-failed": "L'impression d'essai a échoué sur {name} : {reason}.",
+  "doctor.printer-test-unconfirmed":
+    "{name} est étalonnée, mais personne n'a confirmé la sortie des pages d'essai.",
+  "doctor.printer-test-unconfirmed.remedy":
+    "Regardez les feuilles, puis répondez : quoin printer answer {name}",
+  "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
   "doctor.snmp-anywhere":
     "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée ou cherchée.",

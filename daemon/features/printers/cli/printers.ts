@@ -7,13 +7,17 @@ import {
   flag,
   type Lines,
   noun,
+  numeric,
   type Pair,
   text,
 } from "#cli/declare.ts";
 import { promptLines, splitNames } from "#cli/input.ts";
 import { translateKeyword } from "#cli/keywords.ts";
 import { defined } from "#domain/defined.ts";
+import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
+import type { CalibrationQuestion } from "#domain/printers/calibration-record.ts";
+import { nameFormat } from "#words/printing/format-names.ts";
 import { paperLevelText, trayName } from "#words/printing/paper-levels.ts";
 import { supplyLevelText, supplyName } from "#words/printing/supplies.ts";
 import { reasonsSentence } from "#words/reasons.ts";
@@ -30,6 +34,26 @@ const secretOptions = {
     .bare()
     .default("sha256")
     .as("authentication"),
+  "login-user": text("cli.option.login-user"),
+};
+
+const yesOrNoOption = (question: Exclude<CalibrationQuestion, "sheets">) =>
+  choice(["yes", "no"], `calibration.ask.${question}`).parse((answer) => answer === "yes");
+
+const answerOptions = {
+  "came-out": yesOrNoOption("cameOut"),
+  sheets: numeric("calibration.ask.sheets"),
+  "both-sides": yesOrNoOption("bothSides"),
+  red: yesOrNoOption("red"),
+  black: yesOrNoOption("black"),
+};
+
+const answerUsages: Readonly<Record<CalibrationQuestion, string>> = {
+  cameOut: "--came-out yes|no",
+  sheets: "--sheets N",
+  bothSides: "--both-sides yes|no",
+  red: "--red yes|no",
+  black: "--black yes|no",
 };
 
 export const printerCommands = noun("printer", [
@@ -42,12 +66,15 @@ export const printerCommands = noun("printer", [
       groups: text("cli.option.printer-groups").parse(splitNames),
       pin: flag("printer.pin-needed.hint").as("pinNeeded"),
       "out-of-service": flag("printer.out-of-service"),
+      format: choice(["automatic", ...producibleFormats], "cli.option.format").parse((format) =>
+        format === "automatic" ? "" : format,
+      ),
       ...secretOptions,
     },
     route: "PUT /api/v1/printers/{printer}",
-    input: async ({ make, payers, user, authentication, ...printer }, context) => ({
+    input: async ({ make, payers, user, authentication, loginUser, ...printer }, context) => ({
       ...printer,
-      ...(await askSecrets(context, { make, payers, user, authentication })),
+      ...(await askSecrets(context, { make, payers, user, authentication, loginUser })),
     }),
     show: ({ say }, { printer, reached, sentence }, { name }) => [
       reached
@@ -88,8 +115,17 @@ export const printerCommands = noun("printer", [
   }),
   command("show <name>", { route: "GET /api/v1/printers/{printer}", show: formatPrinterDetails }),
   command("calibrate <name>", {
+    options: { attended: flag("cli.option.attended") },
     route: "POST /api/v1/printers/{printer}/calibration",
     done: "cli.printer-calibrated",
+    show: formatPrinterDetails,
+  }),
+  command("answer <name>", {
+    options: answerOptions,
+    route: "POST /api/v1/printers/{printer}/calibration",
+    input: ({ cameOut, sheets, bothSides, red, black }) => ({
+      answers: defined({ cameOut, sheets, bothSides, red, black }),
+    }),
     show: formatPrinterDetails,
   }),
   command("remove <name>", {
@@ -101,23 +137,42 @@ export const printerCommands = noun("printer", [
 
 async function askSecrets(context: Context, options: Arguments<typeof secretOptions>) {
   const { say } = context;
-  const { user, authentication, make, payers } = options;
+  const { user, authentication, make, payers, loginUser } = options;
   const snmpQuestions = user ? [say("cli.snmp-ask", { user }), say("cli.snmp-ask.encryption", { user })] : [];
   const codeQuestions =
     make && make !== "none" ? [say("printer.accounting.code"), say("printer.accounting.account")] : [];
-  const questions = [...snmpQuestions, ...codeQuestions];
+  const loginQuestions = loginUser ? [say("cli.login-ask", { user: loginUser })] : [];
+  const questions = [...snmpQuestions, ...codeQuestions, ...loginQuestions];
   const lines = questions.length === 0 ? [] : await promptLines(context, questions);
   const [password = "", encryption = ""] = lines.slice(0, snmpQuestions.length);
-  const [code, account] = lines.slice(snmpQuestions.length);
+  const [code, account] = lines.slice(snmpQuestions.length, snmpQuestions.length + codeQuestions.length);
+  const [loginPassword = ""] = lines.slice(snmpQuestions.length + codeQuestions.length);
   return defined({
     snmp: user === undefined ? undefined : { user, authentication, password, encryption },
+    login: loginUser === undefined ? undefined : { user: loginUser, password: loginPassword },
     // If the user enters an empty accounting code, the printer keeps its current one.
     accounting: make && { make, ...defined({ payers }), ...(code ? { code, account: account ?? "" } : {}) },
   });
 }
 
-function formatPrinterDetails({ say, date, yesOrNo, pairs, language }: Context, printer: PrinterView): Lines {
-  const { evidence, options = {}, supplies, paperLevels = [] } = printer;
+function formatPrinterDetails(context: Context, printer: PrinterView): Lines {
+  return [
+    formatPrinterFacts(context, printer),
+    printer.calibration?.failure?.sentence,
+    formatOpenQuestions(context, printer),
+  ];
+}
+
+function formatOpenQuestions({ say, pairs }: Context, { name, calibration }: PrinterView): Lines {
+  if (!calibration?.questions.length) return [];
+  const questions = calibration.questions.map(
+    (question): Pair => [{ text: answerUsages[question] }, say(`calibration.ask.${question}`)],
+  );
+  return ["", say("cli.calibration-open", { name }), pairs(questions)];
+}
+
+function formatPrinterFacts({ say, date, yesOrNo, pairs, language }: Context, printer: PrinterView): Lines {
+  const { evidence, options = {}, habits = [], supplies, paperLevels = [] } = printer;
   const wasAsked = printer.askedAt !== undefined;
   const counts = evidence
     ? say(evidence.perCopy ? "cli.counts.copy" : "cli.counts.all") +
@@ -134,7 +189,9 @@ function formatPrinterDetails({ say, date, yesOrNo, pairs, language }: Context, 
     ["cli.head.model", printer.makeModel],
     ["meter.serial", printer.serial ?? printer.uuid],
     ["admin.printer.snmp", printer.snmp?.user],
+    ["printer.login", printer.login && say("printer.login.as", printer.login)],
     ["cli.head.formats", printer.formats?.join(" ")],
+    ["printer.format", printer.format && nameFormat(printer.format)],
     [
       "cli.head.color",
       printer.colorUnknown ? say("printer.color.unknown") : wasAsked && yesOrNo(printer.color),
@@ -143,7 +200,7 @@ function formatPrinterDetails({ say, date, yesOrNo, pairs, language }: Context, 
     ...Object.entries(options).map(([name, values]): Pair => [{ text: name }, values]),
     ["cli.head.asked", date(printer.askedAt)],
     ["cli.head.counts", counts],
-    ["admin.printer.copies", printer.singleCopies && say("admin.printer.copies.by-box")],
+    ...habits.map(({ sentence }, i): Pair => [i === 0 ? "habit.head" : "", sentence]),
     ...supplies.map(
       (supply, i): Pair => [
         i === 0 ? "supplies.head" : "",

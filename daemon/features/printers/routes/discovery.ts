@@ -11,6 +11,7 @@ export const foundPrinter = z
     place: z.string().exactOptional().describe("Where the printer stands."),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
+    wantsPassword: z.literal(true).exactOptional().describe("It tells nothing of itself without a password."),
     suggested: z.string().describe("A suggested name that is URL-safe and not yet in use."),
     suggestedTitle: z
       .string()

@@ -1,11 +1,14 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 
 import { z } from "zod";
+import { producibleFormats } from "#domain/jobs/conversion-plan.ts";
 import { codeMakes } from "#domain/printers/accounting-code.ts";
+import { type CalibrationAnswers, calibrationQuestions } from "#domain/printers/calibration-record.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import { paperStates } from "#domain/printers/paper-level.ts";
 import type { Supply } from "#domain/printers/printer-supply.ts";
 import type { LifeCount } from "#domain/printers/printing.ts";
+import { type WayRound, waysRound } from "#domain/printers/ways-round.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
@@ -28,7 +31,7 @@ const maxGroupsOfPrinter = 20;
 /** A printer's settings as the API names them. Its answers show each of them, and its PUT takes each. */
 export type ApiSetting = Exclude<PrinterSetting, "open"> | "hours";
 
-export type { PrinterSwitch };
+export type { CalibrationAnswers, PrinterSwitch, WayRound };
 
 const supply = z
   .object({
@@ -75,6 +78,30 @@ export const titleIn = z
   .exactOptional()
   .describe("Display name; empty: the name in its URL.");
 
+const calibration = z
+  .object({
+    at: time,
+    failure: z
+      .object({ reason: z.string(), way: z.enum(waysRound), sentence: z.string() })
+      .exactOptional()
+      .describe(
+        "Why the test pages did not come out, and the way round. It stays until the printer has printed.",
+      ),
+    sheets: z.int().exactOptional().describe("The number of sheets that should have come out."),
+    questions: z
+      .array(z.enum(calibrationQuestions))
+      .describe("What a person has yet to say of the sheets, in the `answers` of the calibration."),
+  })
+  .describe("The printer's last calibration.");
+
+const calibrationAnswers = z.strictObject({
+  cameOut: z.boolean().exactOptional().describe("false: nothing came out, and the calibration has failed."),
+  sheets: z.int().min(0).max(99).exactOptional().describe("The number of sheets that came out."),
+  bothSides: z.boolean().exactOptional().describe("Page 2 is on the back of page 1."),
+  red: z.boolean().exactOptional().describe("Page 2 is red."),
+  black: z.boolean().exactOptional().describe("The square on the last sheet is grey or black."),
+} satisfies ShapeOf<CalibrationAnswers>);
+
 export const printerView = z
   .object({
     name: z.string(),
@@ -104,6 +131,11 @@ export const printerView = z
       .describe(
         "Jobs sent to this printer carry an accounting code. It is the printer's own code or, if `payers` is set, the code of the user who pays.",
       ),
+    format: z.string().exactOptional().describe("The format that is sent. If absent, the box chooses."),
+    login: z
+      .object({ user: z.string() })
+      .exactOptional()
+      .describe("The user with whose password the box prints here."),
     version,
     makeModel: z.string().exactOptional(),
     serial: z.string().exactOptional(),
@@ -157,6 +189,13 @@ export const printerView = z
       .exactOptional()
       .describe(
         "The printer reported no pages when its page counting was tested, so jobs are charged for the pages sent to it.",
+      ),
+    calibration: calibration.exactOptional(),
+    habits: z
+      .array(z.object({ habit: z.string(), sentence: z.string() }))
+      .exactOptional()
+      .describe(
+        "What the printer was seen to refuse or ignore, and what the box does about it. Absent if nothing.",
       ),
     state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),
     reasons: z.array(z.string()),
@@ -252,6 +291,23 @@ export const printerRoutes = defineRoutes("printers", {
         .describe(
           "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned.",
         ),
+      format: z
+        .enum([...producibleFormats, ""])
+        .exactOptional()
+        .describe("The format to send, even if the printer does not list it; empty: the box chooses."),
+      login: z
+        .strictObject({
+          user: z
+            .string()
+            .trim()
+            .max(64)
+            .regex(/^[^:\p{Cc}]*$/u),
+          password: z.string().max(128).default(""),
+        })
+        .exactOptional()
+        .describe(
+          "What an IPP printer demands of whoever prints; an empty user removes it. The password is never returned.",
+        ),
       kept: z
         .string()
         .max(10_000)
@@ -344,13 +400,24 @@ export const printerRoutes = defineRoutes("printers", {
   },
   "POST /api/v1/printers/{printer}/calibration": {
     summary: {
-      en: "Print the calibration pages and learn how the printer counts",
-      fr: "Imprimer les pages d'étalonnage et apprendre comment l'imprimante compte",
+      en: "Print the calibration pages and learn how the printer counts and what it ignores, or say what came out",
+      fr: "Imprimer les pages d'étalonnage, apprendre comment l'imprimante compte et ce qu'elle ignore, ou dire ce qui est sorti",
     },
     permission: "printers.change",
     ...usualSafeguards,
     audit: { act: "printer calibrated", when: "after" },
     params: printer,
+    body: z.strictObject({
+      attended: z
+        .boolean()
+        .exactOptional()
+        .describe(
+          "Somebody will look at the sheets: also prints a coloured page as black, and prints at a print server.",
+        ),
+      answers: calibrationAnswers
+        .exactOptional()
+        .describe("What came out of the last calibration. Nothing is printed."),
+    }),
     answer: printerView,
   },
 });

@@ -61,7 +61,7 @@ export const overview = {
   "home.why.printer-certificate": "Accept it if the printer was replaced or reset.",
   "home.why.printer-never-asked": "Its paper sizes and options are unknown.",
   "home.why.printer-copies-unproven": "The box now makes its copies.",
-  "home.why.printer-uncalibrated": "After a jam, someone may have to check which pages came out.",
+  "home.why.printer-uncalibrated": "Calibrating checks that it prints, and how it counts pages.",
   "home.why.reviews": "For these prints or copies, the count or the payer is in doubt.",
   "home.why.spool-full": "At 100%, new documents are refused.",
   "home.why.no-tls": "Encrypt the pages to protect them.",

@@ -2,11 +2,12 @@
 
 import {
   isSamePrinterHost,
-  maySendAccountingCode,
+  maySendJobSecrets,
   refuseWithoutSecret,
 } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
 import { type CopierName, isName, type PrinterName, type QueueName } from "#domain/ids.ts";
+import { type CalibrationRecord, isContradicted } from "#domain/printers/calibration-record.ts";
 import { compareDevices, type DeviceIdentity, identityOf } from "#domain/printers/device-identity.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { applyHabits, asAnnounced, changeHabits, type HabitChange } from "#domain/printers/printer-habits.ts";
@@ -28,7 +29,7 @@ import { auditChange, versionConflict } from "./setup-changes.ts";
 export interface PrinterCommands {
   /**
    * Adds or changes a printer; omitted fields keep their value. When a removed printer is added again, the
-   * caller passes the `PageEvidence` that was measured for it earlier.
+   * caller passes what was learnt of it earlier.
    */
   "set-printer": {
     input: {
@@ -46,6 +47,7 @@ export interface PrinterCommands {
       copiers?: readonly CopierName[];
     } & PrinterChange &
       PageEvidence &
+      Pick<Printer, "calibration" | "habits"> &
       SeenVersion;
     answer: Done;
   };
@@ -59,6 +61,8 @@ export interface PrinterCommands {
       capabilities?: Capabilities;
       found?: { uri: string; identity: DeviceIdentity };
       habits?: { uri: string } & HabitChange;
+      /** Replaces the record of the last calibration. It too is left out until every box is updated. */
+      calibration?: CalibrationRecord | "none";
     } & PageEvidence;
     answer: Done;
   };
@@ -91,13 +95,12 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
   const formerUri = before?.uri ?? command.uri;
   if (before?.snmp && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
     return refuseWithoutSecret("snmp.password");
-  if (
-    before?.accounting &&
-    command.accounting === undefined &&
-    !maySendAccountingCode(formerUri, command.uri)
-  )
+  if (before?.accounting && command.accounting === undefined && !maySendJobSecrets(formerUri, command.uri))
     return refuseWithoutSecret("accounting.code");
+  if (before?.login && command.login === undefined && !maySendJobSecrets(formerUri, command.uri))
+    return refuseWithoutSecret("login.password");
   const settings = toStoredSettings({ ...before, ...defined(command), price });
+  if ((settings.format || settings.login) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // Keep the version if no setting changed, as when only the capabilities are refreshed.
   const isSame =
     before !== undefined && JSON.stringify(toStoredSettings(before)) === JSON.stringify(settings);
@@ -129,17 +132,27 @@ function carryMeasurementsOver(
   before: Printer | undefined,
   acceptsDevice: boolean,
 ): Partial<Printer> {
-  if (!before) return pickCountingFields(command);
-  const { capabilities, identity, formerModel, habits } = before;
+  const restored = {
+    ...pickCountingFields(command),
+    ...defined({ calibration: command.calibration, habits: command.habits }),
+  };
+  if (!before) return restored;
+  const { capabilities, identity, formerModel, calibration, habits } = before;
   const device = compareDevices(identity, command.answering);
   // Each protocol has its own capabilities, and its own way to count.
   const isKept =
     before.uri === command.uri
       ? !(acceptsDevice && identity && command.answering && device !== "same")
       : device === "same" && protocolOf(before.uri) === protocolOf(command.uri);
-  if (!isKept) return pickCountingFields(command);
+  if (!isKept) return restored;
   return {
-    ...defined({ capabilities, identity, habits, formerModel: acceptsDevice ? undefined : formerModel }),
+    ...defined({
+      capabilities,
+      identity,
+      calibration,
+      habits,
+      formerModel: acceptsDevice ? undefined : formerModel,
+    }),
     ...pickCountingFields(before),
   };
 }
@@ -171,20 +184,38 @@ function reportPrinter(command: Command<"report-printer">, view: View): Done | R
   const before = view.get(keys.printer(command.printer));
   if (!before) return notFound("printer", command.printer);
   const { capabilities } = command;
-  const { evidence: _1, countsNothing: _2, formerModel: _3, habits: _4, ...rest } = before;
+  const { evidence: _1, countsNothing: _2, formerModel: _3, habits: _4, calibration: _5, ...rest } = before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
-  const measured = pickCountingFields(isMeasured || isAnotherModel(before, capabilities) ? command : before);
   const change = command.habits?.uri === before.uri && isEveryBoxUpdated(view) ? command.habits : {};
   const habits = changeHabits(isAnotherModel(before, capabilities) ? [] : before.habits, change);
   putPrinter(view, {
     ...rest,
     ...(habits.length > 0 ? { habits } : {}),
     ...(capabilities ? { capabilities } : {}),
-    ...measured,
+    ...describeCalibration(command, before, view),
     ...describeDevice(command, before, isMeasured),
   });
   view.addToCount(keys.config, 1);
   return done;
+}
+
+/** A printer that a person has contradicted is no longer calibrated. Any other failure leaves its way of counting. */
+function describeCalibration(
+  command: Command<"report-printer">,
+  before: Printer,
+  view: View,
+): PageEvidence & Pick<Printer, "calibration"> {
+  const earlier = isAnotherModel(before, command.capabilities) ? undefined : before;
+  const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
+  const counting = pickCountingFields(isMeasured ? command : (earlier ?? {}));
+  if (!isEveryBoxUpdated(view)) {
+    if (!counting.evidence) return counting;
+    const { countsSheets: _, ...evidence } = counting.evidence;
+    return { evidence };
+  }
+  const calibration = command.calibration ?? earlier?.calibration ?? "none";
+  if (calibration === "none") return counting;
+  return isContradicted(calibration) ? { calibration } : { ...counting, calibration };
 }
 
 /** A change of model is remembered until the printer is calibrated, or the former model is back. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   isSamePrinterHost,
-  maySendAccountingCode,
+  maySendJobSecrets,
   maySendSecret,
   maySendSourceSecret,
   webDestination,
@@ -50,7 +50,7 @@ test("a printer's accounting code needs the same host, a usual port and no less 
     ["ipps://b.test", false, false],
   ] as const)
     assert.deepEqual(
-      [isSamePrinterHost("ipps://a.test", uri), maySendAccountingCode("ipps://a.test", uri)],
+      [isSamePrinterHost("ipps://a.test", uri), maySendJobSecrets("ipps://a.test", uri)],
       [isSameHost, isKept],
     );
 });

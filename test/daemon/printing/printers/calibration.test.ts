@@ -4,23 +4,14 @@ import { test } from "node:test";
 import { defined } from "#domain/defined.ts";
 import type { ReservationId } from "#domain/ids.ts";
 import { type Evidence, judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
-import {
-  buildCalibrationPdf,
-  type Calibration,
-  calibrate,
-  deriveProfile,
-} from "#printing/printers/calibration.ts";
+import { concludeCalibration } from "#domain/printers/calibration-record.ts";
+import { type CountingRule, deriveProfile } from "#domain/printers/counting-rules.ts";
+import { buildCalibrationPdf, printTestPages } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { createFastClock } from "#test/fakes/clock.ts";
 import { countPages, type FakePrinterOptions, type Quirks, startFakePrinter } from "#test/fakes/printer.ts";
 import { buildPrintOrder, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
-const evidenceWith = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
-  source: "ipp",
-  final,
-  sent: true,
-  ...defined({ impressions }),
-});
 const total = { perCopy: false, countsBlankBacks: false };
 
 const single = { ...total, singleCopies: true } as const;
@@ -54,8 +45,7 @@ const table: readonly [
 ];
 for (const [impressions, copies, duplex, derived] of table) {
   test(`calibration with ${impressions} sides counted for ${copies} copies ${duplex ? "on both sides" : "one-sided"} gives ${JSON.stringify(derived)}`, () => {
-    assert.deepEqual(deriveProfile(evidenceWith(impressions), { copies, duplex }), derived);
-    assert.equal(deriveProfile(evidenceWith(impressions, "canceled"), { copies, duplex }), "not-finished");
+    assert.deepEqual(deriveProfile(defined({ impressions }), { copies, duplex }), derived);
   });
 }
 
@@ -73,7 +63,7 @@ test("the test page is a PDF of three pages and less than a kilobyte", () => {
 
 async function calibrateFakePrinter(
   options: FakePrinterOptions,
-  then?: (device: ReturnType<typeof createIppPrinter>, calibration: Calibration) => Promise<void>,
+  then?: (device: ReturnType<typeof createIppPrinter>, rule: CountingRule) => Promise<void>,
 ) {
   const printer = await startFakePrinter({ pageMs: 1, ...options });
   const device = createIppPrinter(printer.uri, {
@@ -81,16 +71,18 @@ async function calibrateFakePrinter(
     trust: { accept: async () => true },
   });
   let prints = 0;
-  const calibration = await calibrate(
-    { device, clock: createFastClock(1), reference: () => `calibration.${prints++}` as ReservationId },
+  const outcome = await printTestPages(
+    { device, reference: () => `calibration.${prints++}` as ReservationId },
+    { language: "en", isAttended: false },
     createRecordingWatcher(),
   );
-  await then?.(device, calibration);
+  const counting = "printed" in outcome ? concludeCalibration(outcome.printed).counting : undefined;
+  if (typeof counting === "object") await then?.(device, counting);
   await printer.close();
-  return { calibration, printer, prints };
+  return { outcome, counting, printer, prints };
 }
 
-const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"]>, prints: number][] = [
+const printers: readonly [quirks: Quirks, profile: CountingRule, prints: number][] = [
   [{}, total, 1],
   [{ counts: "copy" }, { perCopy: true, copiesProven: true, countsBlankBacks: false }, 1],
   [{ countsBlankBacks: true }, { perCopy: false, countsBlankBacks: true }, 1],
@@ -103,7 +95,7 @@ const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"
 ];
 for (const [quirks, profile, prints] of printers) {
   test(`a printer with ${JSON.stringify(quirks)} is calibrated, and its next job is charged correctly`, async () => {
-    const result = await calibrateFakePrinter({ quirks }, async (device, { profile: learnt }) => {
+    const result = await calibrateFakePrinter({ quirks }, async (device, learnt) => {
       const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
       const evidence = await device.print(
         {
@@ -114,39 +106,37 @@ for (const [quirks, profile, prints] of printers) {
         },
         createRecordingWatcher(),
       );
-      assert.deepEqual(judgeEvidence(evidence, order.expected, learnt), {
+      assert.deepEqual(judgeEvidence(evidence, order.expected, { ...learnt, calibratedAt: 1 }), {
         impressions: 6,
         verified: true,
         none: false,
       });
     });
-    const { calibratedAt, source: _, ...learnt } = result.calibration.profile ?? { calibratedAt: 0 };
-    assert.deepEqual([learnt, result.prints], [profile, prints]);
-    assert.ok(calibratedAt > 0);
+    assert.deepEqual(
+      [result.counting, result.prints],
+      [{ ...profile, countsSheets: true, source: "ipp" }, prints],
+    );
   });
 }
 
 test("calibration marks a printer that ignores the number of copies as needing one job for each copy", async () => {
-  const { printer, calibration } = await calibrateFakePrinter({ ignoresCopies: true });
+  const { printer, counting } = await calibrateFakePrinter({ ignoresCopies: true });
   assert.equal(printer.paper.length, 3);
-  assert.partialDeepStrictEqual(calibration.profile, single);
+  assert.partialDeepStrictEqual(counting, single);
 });
 
 test("a printer that reports no pages, or too many, for the test print stays uncalibrated", async () => {
-  const why = async (quirks: Quirks) => (await calibrateFakePrinter({ quirks })).calibration;
-  assert.equal((await why({ counts: "none" })).why, "nothing-counted");
-  assert.equal((await why({ overcount: 1 })).profile, undefined);
+  const why = async (quirks: Quirks) => (await calibrateFakePrinter({ quirks })).counting;
+  assert.equal(await why({ counts: "none" }), "nothing-counted");
+  assert.equal(await why({ overcount: 1 }), "counts-in-no-known-way");
 });
 
 test("calibration uses one copy or one side on printers without copies or duplex", async () => {
-  const { printer, calibration } = await calibrateFakePrinter({ maxCopies: 1, duplex: false, color: false });
-  assert.deepEqual(
-    [printer.paper.length, calibration.profile && { ...calibration.profile, calibratedAt: 0 }],
-    [3, { ...total, calibratedAt: 0, source: "ipp" }],
-  );
+  const { printer, counting } = await calibrateFakePrinter({ maxCopies: 1, duplex: false, color: false });
+  assert.deepEqual([printer.paper.length, counting], [3, { ...total, source: "ipp" }]);
 });
 
 test("calibration reports missing PDF support and prints nothing", async () => {
-  const { printer, calibration } = await calibrateFakePrinter({ formats: ["image/urf"] });
-  assert.deepEqual([calibration, printer.paper.length], [{ why: "lacks", lacks: ["document-format"] }, 0]);
+  const { printer, outcome } = await calibrateFakePrinter({ formats: ["image/urf"] });
+  assert.deepEqual([outcome, printer.paper.length], [{ failed: ["calibration-no-pdf"] }, 0]);
 });

@@ -14,6 +14,7 @@ import { describeAnsweringDevice } from "#features/printers/moved-printers.ts";
 import { integer, keyword, nameValue, range } from "#ipp-protocol/build.ts";
 import { createDelivery } from "#printing/jobs/delivery.ts";
 import { Releases } from "#printing/jobs/release.ts";
+import { Calibrator } from "#printing/printers/calibrator.ts";
 import { openTrust } from "#printing/printers/drivers/ipp/certificate-pinning.ts";
 import { PrinterMonitor } from "#printing/printers/printer-monitor.ts";
 import {
@@ -93,7 +94,9 @@ async function setUp(
     log: discardingLog,
     box,
   });
-  return { world, accounting, monitor, delivery, releases, hold, sent };
+  const calibrator = new Calibrator({ ...parts, monitor, delivery });
+  const calibrate = () => calibrator.calibrate(hall, { language: "en", isAttended: false });
+  return { world, accounting, monitor, delivery, calibrate, releases, hold, sent };
 }
 
 /** Returns an address at which nothing listens. */
@@ -114,8 +117,8 @@ async function printerAt(t: TestContext, options: FakePrinterOptions): Promise<s
 const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
 
 test("calibrating a printer that is off says that it does not answer", async (t) => {
-  const { monitor, delivery } = await setUp(t, await findUnusedAddress());
-  const refused = await monitor.calibrate(hall, delivery);
+  const { calibrate } = await setUp(t, await findUnusedAddress());
+  const refused = await calibrate();
   assert.deepEqual(refused, {
     refused: "printer-not-calibrated",
     with: { name: "hall", reason: "printer-unreachable" },
@@ -204,20 +207,20 @@ test("a printer saved by an earlier version is asked for its capabilities per do
 });
 
 test("calibrating a printer without PDF support reports that reason", async (t) => {
-  const { monitor, delivery } = await setUp(t, await printerAt(t, { formats: ["image/urf"] }));
-  assert.match(toSentence(await monitor.calibrate(hall, delivery)), /it doesn't accept PDF/);
+  const { calibrate } = await setUp(t, await printerAt(t, { formats: ["image/urf"] }));
+  assert.match(toSentence(await calibrate()), /it doesn't accept PDF/);
 });
 
 test("calibration marks a printer that reports no page count, and a later calibration with a count clears the mark", async (t) => {
   const quirks = { counts: "none" as "none" | "total" };
-  const { monitor, delivery, world } = await setUp(t, await printerAt(t, { pageMs: 1, quirks }));
+  const { monitor, calibrate, world } = await setUp(t, await printerAt(t, { pageMs: 1, quirks }));
   const known = () => countingOf(world.get(keys.printer(hall)) as Printer);
-  assert.deepEqual([await monitor.calibrate(hall, delivery), known()], ["none", "none"]);
+  assert.deepEqual([await calibrate(), known()], [undefined, "none"]);
   await monitor.probe(hall);
   assert.equal(known(), "none");
   quirks.counts = "total";
-  const profile = await monitor.calibrate(hall, delivery);
-  assert.deepEqual([known(), profile], [profile, { ...(profile as object), perCopy: false, source: "ipp" }]);
+  await calibrate();
+  assert.partialDeepStrictEqual(known(), { perCopy: false, source: "ipp" });
 });
 
 test("a job released to a printer that is off is held again, with the reason", async (t) => {
@@ -417,9 +420,10 @@ test("a printer with no IPP page count is calibrated by its SNMP lifetime counte
     supplies: [],
     paperFile,
   } as const;
-  const { monitor, delivery } = await setUp(t, await printerAt(t, printer), agent.port);
+  const { monitor, calibrate, world } = await setUp(t, await printerAt(t, printer), agent.port);
   await monitor.pollAll();
-  const profile = await monitor.calibrate(hall, delivery);
+  await calibrate();
+  const profile = countingOf(world.get(keys.printer(hall)) as Printer);
   assert.partialDeepStrictEqual(profile, { perCopy: false, countsBlankBacks: false, source: "snmp" });
 });
 

@@ -44,6 +44,8 @@ const printerSteps: readonly Step[] = [
       outOfService: true,
       snmp: { user: "reader", authentication: "sha256", encrypts: true, keys: "private" },
       accounting: { make: "ricoh", payers: true, sealed: "private" },
+      format: "image/urf",
+      login: { user: "office", sealed: "private" },
     },
   ],
   ["report-printer", { printer: hall, capabilities: { ...colorCapabilities, trays: ["main", "manual"] } }],

@@ -5,15 +5,14 @@ import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
 import { Aside } from "#admin/parts/frame/drawer.tsx";
 import { Slot } from "#admin/parts/frame/slots.tsx";
+import { Allowed } from "#admin/parts/permissions.tsx";
 import { MoreMenu } from "#admin/parts/record.tsx";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-
-const needsCalibration = ({ evidence, singleCopies, countsNothing, uri }: PrinterView) =>
-  evidence ? singleCopies : !countsNothing && !uri.startsWith("folder:");
+import { PrinterCalibration, useCalibrating } from "./printer-calibration.tsx";
 
 /** Returns the buttons for the head of a printer's page, and the outcome of the last one, to show below the head. */
 export function usePrinterActions(printer: PrinterView) {
@@ -27,7 +26,8 @@ export function usePrinterActions(printer: PrinterView) {
   const isOtherDevice = printer.formerModel !== undefined || printer.reasons.includes("printer-replaced");
   const refresh = useAction(() => savePrinter({ keepsDevice: !isOtherDevice }));
   const service = useAction(() => savePrinter({ keepsDevice: true, outOfService: !printer.outOfService }));
-  const calibrate = useApiAction("POST /api/v1/printers/{printer}/calibration", { params });
+  const calibrating = useCalibrating(name);
+  const calibrate = calibrating.print;
   const testPage = useApiAction("POST /api/v1/printers/{printer}/test-page", { params });
   const remove = useApiAction(
     "DELETE /api/v1/printers/{printer}",
@@ -46,7 +46,7 @@ export function usePrinterActions(printer: PrinterView) {
     act.mutate();
   };
   const acts = [
-    ...(printer.passesOn ? [] : [{ act: calibrate, label: say("admin.printer.calibrate") }]),
+    { act: calibrate, label: say("admin.printer.calibrate") },
     { act: refresh, label: say(isOtherDevice ? "discovery.accept" : "admin.printer.again") },
     { act: testPage, label: say("test-page") },
     { act: service, label: say(printer.outOfService ? "printer.in-service" : "printer.out-of-service") },
@@ -54,7 +54,7 @@ export function usePrinterActions(printer: PrinterView) {
   // At a jam the head needs its room for the repair and the waiting documents.
   const { head = [], menu = [] } = Object.groupBy(acts, ({ act }) =>
     (printer.outOfService ? act !== service : printer.state === "stopped" || act === service) ||
-    (act === calibrate && !needsCalibration(printer))
+    act === calibrate
       ? "menu"
       : "head",
   );
@@ -83,13 +83,13 @@ export function usePrinterActions(printer: PrinterView) {
   );
   const outcome = (
     <>
-      {calibrate.isPending && <Text role="status">{say("admin.printer.calibrating")}</Text>}
+      <Allowed to="printers.change">
+        <PrinterCalibration printer={printer} calibrating={calibrating} />
+      </Allowed>
       {testPage.isPending && <Text role="status">{say("test-page.printing")}</Text>}
       {testPage.data && <Text role="status">{say("test-page.printed", { name: title || name })}</Text>}
       {refresh.data && !refresh.data.reached && <Text role="status">{refresh.data.sentence}</Text>}
-      <ProblemNotice
-        error={refresh.error ?? service.error ?? calibrate.error ?? testPage.error ?? remove.error}
-      />
+      <ProblemNotice error={refresh.error ?? service.error ?? testPage.error ?? remove.error} />
       <Aside title={aside?.title ?? ""} close={() => setAside(undefined)}>
         {aside?.content}
       </Aside>

@@ -14,6 +14,7 @@ import { formatDuration } from "#words/format.ts";
 import { printerHistoryQuery, readingsQuery } from "../queries.ts";
 import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
+import { PrinterHabits } from "./printer-habits.tsx";
 import classes from "./printer-page.module.css";
 import { PrinterRemedies } from "./printer-remedies.tsx";
 import { describeAlert, describeStopReasons, toneOfAlert } from "./printer-state.tsx";
@@ -35,6 +36,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
           </Slot>
           <PaperLevels trays={printer.paperLevels} />
         </div>
+        <PrinterHabits printer={printer} />
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
         <Slot name="printer-section" with={{ printer: printer.name }} />
         <Section title={say("printer.history")} beside={jams} aside={history && <JamDays {...history} />}>

@@ -42,7 +42,6 @@ export function PrinterFacts({ printer }: { readonly printer: PrinterView }) {
                     : "admin.printer.uncalibrated",
               ),
         ],
-        [say("admin.printer.copies"), printer.singleCopies && say("admin.printer.copies.by-box")],
       ]}
     />
   );

@@ -25,6 +25,7 @@ import { queuesQuery, usePrices } from "../queries.ts";
 import { reportsNoCapabilities } from "./capability-fields.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
+import { isPasswordRefused, type LoginFields, noLogin, PrinterLogin } from "./printer-login.tsx";
 import { SiteInput, useDefaultSite } from "./printer-site.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
 import { isSnmpEdited, type SnmpFields } from "./snmp-fields.ts";
@@ -35,6 +36,9 @@ interface PrinterValues {
   price: string | null;
   comment: string;
   usage: ReturnType<typeof usageRulesOf>;
+  login: LoginFields;
+  /** Set once the printer has asked for a password, whose fields then leave the advanced section. */
+  wantsPassword: boolean;
   /** The version of the printer's record, once a first attempt has saved it. */
   version: number;
   /**
@@ -71,9 +75,13 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
     price: null,
     comment: "",
     usage: usageRulesOf(undefined),
+    login: noLogin,
+    wantsPassword: false,
     version: 0,
   });
   const { naming, uri, price, comment, usage, site = defaultSite, snmp, accounting, version } = form.values;
+  const { login, wantsPassword } = form.values;
+  const loginFields = <PrinterLogin {...form.bind("login")} />;
   const queueChoice = useQueueToJoin(form.values.queue, form.set("queue"));
   const add = useAction(
     async () => {
@@ -89,9 +97,11 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
           ...(site === "" ? {} : { site }),
           ...(snmp && isSnmpEdited(undefined, snmp) ? { snmp } : {}),
           ...(accounting ? { accounting } : {}),
+          ...(login.user === "" ? {} : { login }),
         },
       });
       form.set("version")(response.printer.version);
+      if (isPasswordRefused(response.printer)) form.set("wantsPassword")(true);
       await queueChoice.join(naming);
       return response;
     },
@@ -104,12 +114,14 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
         choose={(found) =>
           form.setValues({
             uri: found.uri,
+            wantsPassword: found.wantsPassword === true,
             naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested },
           })
         }
       />
       <TitledNameInput value={naming} change={form.set("naming")} hint={say("place.title.hint")} />
       <UriField uri={uri} change={form.set("uri")} />
+      {wantsPassword && loginFields}
       <SiteInput site={site} change={form.set("site")} />
       {queueChoice.may && <QueueSelect {...queueChoice} />}
       <AdvancedSection>
@@ -122,6 +134,7 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
           {...form.bind("comment")}
         />
         <HoursAndClearance {...usage} change={form.set("usage")} />
+        {!wantsPassword && loginFields}
         <PrinterAccounting saved={undefined} fields={accounting} change={form.set("accounting")} />
         <PrinterSnmp known={undefined} typed={snmp} type={form.set("snmp")} />
       </AdvancedSection>

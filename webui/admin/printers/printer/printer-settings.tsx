@@ -10,9 +10,11 @@ import { Allowed, usePermissions } from "#admin/parts/permissions.tsx";
 import { useUnitNames } from "#admin/parts/unit-names.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { formatNames, nameFormat } from "#words/printing/format-names.ts";
 import { PrinterSearch } from "../find-printer.tsx";
 import { OpenPorts } from "../open-ports.tsx";
 import {
@@ -25,6 +27,7 @@ import { type AccountingFields, PrinterAccounting } from "./printer-accounting.t
 import { PrinterFacts } from "./printer-facts.tsx";
 import { PrinterContactNotice, UriField } from "./printer-form.tsx";
 import { describeUsage, findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
+import { PrinterLogin } from "./printer-login.tsx";
 import { PrinterOptions } from "./printer-options.tsx";
 import { PrinterQrCode } from "./printer-qr-code.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
@@ -37,6 +40,8 @@ const settingLabels = {
   place: "devices.place",
   comment: "admin.printer.comment",
   usage: "printer.usage",
+  format: "printer.format",
+  login: "printer.login",
   accounting: "printer.accounting",
   snmp: "admin.printer.snmp",
 } as const;
@@ -55,6 +60,8 @@ export function PrinterSettings({ printer }: { readonly printer: PrinterView }) 
     place: printer.place,
     comment: printer.comment,
     usage: describeUsage(words, printer),
+    format: printer.format ? nameFormat(printer.format) : say("printer.format.automatic"),
+    login: printer.login && say("printer.login.as", printer.login),
     accounting: printer.accounting && say("printer.accounting.kept"),
     snmp: printer.snmp && say("admin.printer.snmp.as", { user: printer.snmp.user }),
   };
@@ -89,6 +96,8 @@ const initialValuesOf = (printer: PrinterView) => ({
   place: printer.place ?? "",
   comment: printer.comment ?? "",
   usage: usageRulesOf(printer),
+  format: (printer.format ?? "") as keyof typeof formatNames | "",
+  login: { user: printer.login?.user ?? "", password: "" },
   accounting: undefined as AccountingFields | undefined,
   snmp: undefined as SnmpFields | undefined,
 });
@@ -98,8 +107,13 @@ type Values = ReturnType<typeof initialValuesOf>;
 function toChange(
   printer: PrinterView,
   setting: Setting,
-  { title, usage, accounting, snmp, ...values }: Values,
+  { title, usage, accounting, snmp, login, ...values }: Values,
 ) {
+  // The saved password is never shown, so fields that were only viewed must not replace it.
+  const isLoginEdited = login.password !== "" || login.user !== (printer.login?.user ?? "");
+  const loginChange = isLoginEdited ? { login } : {};
+  if (setting === "login") return loginChange;
+  if (setting === "uri") return { uri: values.uri, ...loginChange };
   if (setting === "title") return { title: titleToStore({ name: printer.name, title }) };
   if (setting === "usage") return findChangedUsageRules(printer, usage);
   if (setting === "accounting") return accounting ? { accounting } : {};
@@ -117,7 +131,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
   const { say, labelled } = useWords();
   const form = useFields(initialValuesOf(printer));
   const { values } = form;
-  const concernsConnection = setting === "uri" || setting === "snmp";
+  const concernsConnection = setting === "uri" || setting === "login" || setting === "snmp";
   const save = useApiAction(
     "PUT /api/v1/printers/{printer}",
     (version: number) => ({
@@ -133,11 +147,27 @@ function SettingForm({ printer, setting, close }: FormProps) {
   const { data } = save;
   const fields: Readonly<Record<Setting, ReactNode>> = {
     title: <TitleInput {...form.bind("title")} />,
-    uri: <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />,
+    uri: (
+      <>
+        <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />
+        {printer.login && <PrinterLogin {...form.bind("login")} hint={say("printer.login.moved")} />}
+      </>
+    ),
     site: <UnitInput kind="site" {...form.bind("site")} />,
     place: <TextField label={say("devices.place")} {...form.bind("place")} />,
     comment: <TextField {...labelled("admin.printer.comment")} {...form.bind("comment")} />,
     usage: <HoursAndClearance {...values.usage} change={form.set("usage")} />,
+    format: (
+      <NativeSelectField
+        {...labelled("printer.format")}
+        data={[
+          { value: "", label: say("printer.format.automatic") },
+          ...Object.entries(formatNames).map(([value, label]) => ({ value, label })),
+        ]}
+        {...form.bind("format")}
+      />
+    ),
+    login: <PrinterLogin {...form.bind("login")} />,
     accounting: (
       <PrinterAccounting
         saved={printer.accounting}

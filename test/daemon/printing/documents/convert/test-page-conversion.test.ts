@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { ReservationId } from "#domain/ids.ts";
 import { withPdfSupport } from "#printing/documents/convert/test-page-conversion.ts";
 import { sniffFormat } from "#printing/documents/format-detection.ts";
-import { calibrate } from "#printing/printers/calibration.ts";
+import { printTestPages } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
@@ -22,10 +22,13 @@ test("a printer without PDF support is calibrated with a test document converted
   t.after(() => printer.close());
   const device = createIppPrinter(printer.uri, { clock: systemClock, trust: { accept: async () => true } });
   const following = { progress: () => undefined, signal: systemClock.timeout(60_000) };
-  const parts = { clock: systemClock, reference: () => "calibration.1" as ReservationId };
-  assert.deepEqual((await calibrate({ ...parts, device }, following)).lacks, ["document-format"]);
+  const parts = { reference: () => "calibration.1" as ReservationId };
+  const request = { language: "en", isAttended: false } as const;
+  assert.deepEqual(await printTestPages({ ...parts, device }, request, following), {
+    failed: ["calibration-no-pdf"],
+  });
   const taking = withPdfSupport(device, await createTestConversion(t), ["ghostscript"]);
-  const { profile } = await calibrate({ ...parts, device: taking }, following);
-  assert.equal(profile?.perCopy, true);
+  const outcome = await printTestPages({ ...parts, device: taking }, request, following);
+  assert.partialDeepStrictEqual(outcome, { printed: { copies: 2, counts: { impressions: 3, sheets: 4 } } });
   assert.deepEqual([...new Set(printer.documents.map(sniffFormat))], ["image/urf"]);
 });

@@ -5,7 +5,7 @@ import type { BoxId } from "#domain/ids.ts";
 import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { text } from "#ipp-protocol/build.ts";
-import { buildCalibrationPdf, calibrate } from "#printing/printers/calibration.ts";
+import { buildCalibrationPdf, printTestPages } from "#printing/printers/calibration.ts";
 import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { openPrinter, toClusterUri } from "#printing/printers/drivers/registry.ts";
 import { systemClock } from "#runtime/clock.ts";
@@ -78,8 +78,9 @@ test("a local CUPS queue with a vendor driver can print, but its page count is u
     "\x1bE",
     "what came out of the cable is the driver's",
   );
-  const calibration = { device, clock: systemClock, reference: () => order.reference };
-  assert.equal((await calibrate(calibration, createRecordingWatcher())).why, "passes-on");
+  const calibration = { device, reference: () => order.reference };
+  const request = { language: "en", isAttended: false } as const;
+  assert.deepEqual(await printTestPages(calibration, request, createRecordingWatcher()), { passesOn: true });
 });
 
 test("a job that CUPS's filters cannot read is canceled at once, and the next one prints", {
