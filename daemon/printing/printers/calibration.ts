@@ -3,7 +3,12 @@
 
 import { defined } from "#domain/defined.ts";
 import type { ReservationId } from "#domain/ids.ts";
-import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  colorIgnoredReason,
+  type Evidence,
+  printedNothingReason,
+  sidesIgnoredReason,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { concludeCalibration, type PrintedTest } from "#domain/printers/calibration-record.ts";
 import { testPageCount } from "#domain/printers/counting-rules.ts";
@@ -13,6 +18,7 @@ import {
   ensuresGray,
   listUnsupportedFeatures,
 } from "#domain/printers/printer-capabilities.ts";
+import { isFault } from "#runtime/faults.ts";
 import { type Language, say } from "#words/say.ts";
 import { toPdfString, writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
@@ -39,24 +45,47 @@ export type TestOutcome =
 
 /** Says whether a print came out whole, by the printer's word. */
 export const isPrintedWhole = ({ final, reasons = [] }: Evidence): boolean =>
-  final === "completed" && !reasons.includes("printer-printed-nothing");
+  final === "completed" && !reasons.includes(printedNothingReason);
 
 const pdf = "application/pdf";
+
+type TestWatcher = Pick<JobWatcher, "progress" | "signal">;
+
+/** Prints the test pages, and says what the printer reported of them. Throws Fault printer-failed. */
+export async function printTestPages(
+  deps: TestDeps,
+  request: TestRequest,
+  watcher: TestWatcher,
+): Promise<TestOutcome> {
+  const capabilities = await deps.device.capabilities(watcher.signal);
+  if (capabilities.passesOn && !request.isAttended) return { passesOn: true };
+  try {
+    return await printAsSupported(deps, capabilities, request, watcher);
+  } catch (error) {
+    if (!isFault(error) || error.trouble !== "printer-cannot") throw error;
+    // The printer may have rejected one format, and make fewer copies in the next.
+    const now = await deps.device.capabilities(watcher.signal);
+    if (maxTestCopiesOf(now) >= maxTestCopiesOf(capabilities)) throw error;
+    return printAsSupported(deps, now, request, watcher);
+  }
+}
+
+const maxTestCopiesOf = (capabilities: Capabilities): number =>
+  capabilitiesForFormat(capabilities, pdf).copies;
 
 /**
  * Prints 2 copies of the test pages. If the count is ambiguous, a second test print of 3 copies follows. For
  * example, a count of 4 could be the sides of one copy including its blank back, or the sheets of both copies.
  */
-export async function printTestPages(
+async function printAsSupported(
   { device, reference }: TestDeps,
+  capabilities: Capabilities,
   { language, isAttended }: TestRequest,
-  watcher: Pick<JobWatcher, "progress" | "signal">,
+  watcher: TestWatcher,
 ): Promise<TestOutcome> {
-  const capabilities = await device.capabilities(watcher.signal);
-  if (capabilities.passesOn && !isAttended) return { passesOn: true };
   const print = (pages: TestPages): Promise<Evidence> =>
     device.print(buildOrder(pages, reference()), { ...watcher, started: async () => undefined });
-  const maxCopies = capabilitiesForFormat(capabilities, pdf).copies;
+  const maxCopies = maxTestCopiesOf(capabilities);
   let pages = composeTestPages(capabilities, Math.min(maxCopies, 2), language);
   const lacks = listUnsupportedFeatures(pages.ticket, pdf, capabilities);
   if (lacks.length > 0)
@@ -73,8 +102,14 @@ export async function printTestPages(
     evidence = await print(composeBlackSheet(language));
     printed = { ...printed, hasBlackSheet: true };
   }
-  return isPrintedWhole(evidence) ? { printed } : { failed: evidence.reasons ?? [] };
+  return isPrintedWhole(evidence) ? { printed } : { failed: listFailureReasons(evidence) };
 }
+
+/** An ignored option is not why a print failed. */
+const listFailureReasons = ({ final, reasons = [] }: Evidence): readonly string[] => [
+  ...reasons.filter((reason) => reason !== sidesIgnoredReason && reason !== colorIgnoredReason),
+  ...(final === "unknown" ? ["test-page-unknown"] : []),
+];
 
 function describeTest(
   capabilities: Capabilities,
@@ -88,7 +123,7 @@ function describeTest(
     hasRedPage: capabilities.color,
     hasBlackSheet: false,
     ...(copies === 1 && capabilities.copies > 1 ? { areCopiesUntested: true } : {}),
-    ...(reasons.includes("sides-ignored") ? { admitsOneSide: true } : {}),
+    ...(reasons.includes(sidesIgnoredReason) ? { admitsOneSide: true } : {}),
     source,
     counts: capabilities.passesOn ? {} : defined({ impressions, sheets }),
   };

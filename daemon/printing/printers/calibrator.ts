@@ -1,6 +1,7 @@
 // Calibrates printers: has the test pages printed, takes a person's answers about them, and records the result.
 import type { Accounting } from "#accounting.ts";
 import type { BoxId, PrinterName, ReservationId } from "#domain/ids.ts";
+import { heldReason } from "#domain/jobs/charges/page-count-evidence.ts";
 import {
   type CalibrationAnswers,
   type CalibrationRecord,
@@ -231,8 +232,7 @@ function watchTestPrint(clock: Clock): TestWatcher {
     if (signal.aborted) return;
     if (state === "waiting") obstacles = reasons.length > 0 ? reasons : ["printer-busy"];
     else obstacles = state === "stopped" ? reasons : [];
-    if (obstacles.includes("printer-holds-job"))
-      stopHeldTimer ??= clock.after(heldTimeoutMs, () => held.abort());
+    if (obstacles.includes(heldReason)) stopHeldTimer ??= clock.after(heldTimeoutMs, () => held.abort());
     else end();
   };
   return { signal, progress, obstacles: () => obstacles, end };

@@ -91,13 +91,28 @@ test("a script's calibration prints no extra sheet, and an operator later says t
   await page.getByRole("button", { name: /Modifier.*Format envoyé/ }).waitFor();
   await press(page, "Étalonner de nouveau");
   await page.getByText("Les pages d'essai sont-elles sorties").waitFor();
-  await box.quoin("printer", "answer", "attic", "--sheets", "5", "--red", "yes", "--black", "yes");
+  await box.quoin("printer", "answer", "attic", "--sheets", "3", "--red", "yes", "--black", "yes");
   const attic = await box.client.call("GET /api/v1/printers/{printer}", { params });
   assert.deepEqual(
     [attic.format, attic.calibration?.questions, attic.habits],
     ["image/pwg-raster", [], undefined],
   );
   assert.deepEqual(await listFindings(box, "attic"), []);
+});
+
+test("a printer that rejects PDF, and makes no copies of a raster, is calibrated with one copy", {
+  skip,
+}, async (t) => {
+  const { box, printer } = await startPrinter(t, ["rejects-pdf-as-aborted"]);
+  const params = { printer: "cellar" };
+  await box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri: printer.uri } });
+  const { habits, evidence } = await box.client.call("POST /api/v1/printers/{printer}/calibration", {
+    params,
+  });
+  assert.deepEqual(
+    [printer.paper.length, habits?.map(({ habit }) => habit), evidence?.perCopy],
+    [3, ["ignores-copies", "rejects:application/pdf"], false],
+  );
 });
 
 test("a printer that wants a password fails its calibration, until the operator gives it", {

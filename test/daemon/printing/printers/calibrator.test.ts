@@ -123,6 +123,11 @@ test("a printer that rejects the test pages has failed until it prints a job", a
   await untilEqual("the failure's end", () => "calibration" in stored(), false);
 });
 
+test("a test print whose end the printer does not tell is not said to be unprinted", async () => {
+  const { calibrator } = setUp(ending({ final: "unknown", reasons: ["sides-ignored"] }));
+  assert.match(toSentence(await calibrator.calibrate(hall, unattended)), /didn't confirm/);
+});
+
 test("test pages that the printer holds fail after half a minute, and name its panel", async () => {
   const { calibrator, clock, script } = setUp(
     standingStill({ state: "stopped", reasons: ["printer-holds-job"] }),

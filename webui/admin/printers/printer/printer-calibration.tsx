@@ -155,7 +155,7 @@ interface StepProps {
 
 function Step({ title, hint, form, children }: StepProps) {
   return (
-    <Paper withBorder p="md" role="group" aria-label={title}>
+    <Paper withBorder p="md" mb="xs" role="group" aria-label={title}>
       <Stack gap="sm">
         <Group justify="space-between" gap="sm">
           <div>
