@@ -15,6 +15,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/e2e/product/demo-cluster.test.ts",
   "test/e2e/product/demo.test.ts",
   "test/e2e/console/diagnostics.test.ts",
+  "test/e2e/printing/printer-habits.test.ts",
   "test/e2e/printing/printers.test.ts",
   "test/e2e/privacy/privacy.test.ts",
   "test/e2e/recovery/restart.test.ts",

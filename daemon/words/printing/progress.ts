@@ -19,8 +19,11 @@ export function delaySentence(language: Language, { state, reasons = [], ahead }
   const hasStopped = !isPrinterWorking(reasons);
   if (state === "stopped") return say(language, hasStopped ? "screen.stopped" : "screen.delayed", why);
   if (reasons.length > 0 && ahead === undefined) return say(language, "screen.delayed", why);
-  const place = ahead !== undefined && ahead > 1 ? say(language, "screen.releasing.ahead", { n: ahead }) : "";
-  const standstill =
-    reasons.length > 0 && hasStopped ? say(language, "screen.releasing.standstill", why) : "";
-  return `${place} ${standstill}`.trim() || say(language, "screen.releasing.waiting");
+  const place =
+    ahead !== undefined && ahead > 1
+      ? say(language, "screen.releasing.ahead", { n: ahead })
+      : say(language, "screen.releasing.waiting");
+  return reasons.length > 0 && hasStopped
+    ? `${place} ${say(language, "screen.releasing.standstill", why)}`
+    : place;
 }

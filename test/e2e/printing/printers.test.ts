@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operations } from "#ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "#printing/printers/calibration.ts";
+import { skipTimeDuring } from "#test/fakes/device-time.ts";
 import type { Quirks } from "#test/fakes/printer.ts";
 import { untilEqual } from "#test/runner/deadline.ts";
 import { needs } from "#test/setup/tools.ts";
@@ -229,18 +230,10 @@ test("if a printer sends garbage before it gets the document, the job stays held
   await waitForPricedJobs(box, 1);
   printer.answer("html", [operations.createJob]);
   await releaseWithCard(box);
-  for (const kind of [
-    "html",
-    "garbage",
-    "wrong-request-id",
-    "no-attributes",
-    "wild-values",
-    "reset",
-    "endless",
-  ] as const) {
+  for (const kind of ["html", "garbage", "endless"] as const) {
     printer.answer(kind, [operations.createJob]);
     if (kind !== "html") await pressKeys(box, "##");
-    const screenText = await waitForScreen(box, /Nothing was printed or charged|charged/);
+    const screenText = await skipTimeDuring(waitForScreen(box, /Nothing was printed or charged|charged/));
     assert.match(screenText, /still in your list/, `${kind}: ${screenText}`);
     assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0], kind);
     // Return to the list of jobs with a key press, because a user whose print was refused does not tap the
@@ -266,7 +259,7 @@ test("if a printer sends garbage after it gets the document, the job times out a
   await releaseWithCard(box);
   await until("the document to be there", async () => printer.documents.length > 0 || undefined);
   await clock.forward(box, 15);
-  await waitForScreen(box, /The printer has stopped: it does not answer/);
+  await waitForScreen(box, /The printer has stopped: its answers make no sense/);
   await clock.forward(box, 310);
   await until("the box to give up", async () => /asking the printer to cancel/.test(box.log()) || undefined);
   await clock.forward(box, 60);

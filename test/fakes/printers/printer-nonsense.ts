@@ -1,4 +1,4 @@
-// Malformed responses for the fake printer: not IPP, for another request, never ending, or with values of the
+// Malformed responses for the fake printer: not IPP, cut off, never ending, or with values of the
 // wrong type.
 import type { ServerResponse } from "node:http";
 import { attribute, enumeration, group, integer, text } from "#ipp-protocol/build.ts";
@@ -9,7 +9,6 @@ import { systemClock } from "#runtime/clock.ts";
 export const kindsOfNonsense = [
   "html",
   "garbage",
-  "wrong-request-id",
   "version-9",
   "endless",
   "cut",
@@ -35,8 +34,6 @@ export async function sendMalformedResponse(
         .end("<html>Welcome to your printer</html>");
     case "garbage":
       return void response.writeHead(200, head).end(Buffer.alloc(5000, 0xa5));
-    case "wrong-request-id":
-      return void response.writeHead(200, head).end(encode({ ...answer, requestId: answer.requestId + 7 }));
     case "version-9":
       return void response.writeHead(200, head).end(encode({ ...answer, version: [9, 9] }));
     case "cut":

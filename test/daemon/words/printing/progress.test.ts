@@ -14,7 +14,7 @@ for (const [situation, progress, sentence] of [
   [
     "waits behind a jam",
     { state: "waiting", ahead: 1, reasons: ["media-jam-error"] },
-    "The printer has stopped: the paper is jammed. It will finish the previous document first.",
+    "The printer is busy. You're next. The printer has stopped: the paper is jammed. It will finish the previous document first.",
   ],
   [
     "waits for paper",

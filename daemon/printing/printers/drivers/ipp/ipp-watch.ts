@@ -228,7 +228,8 @@ class JobWatch {
   #lacksPages(): boolean {
     const { last, impressions } = this.summary;
     const counted = impressions.highest ?? 0;
-    const isShort = counted > 0 && counted + 2 < (this.#deps.expected?.impressions ?? 0);
+    const { impressions: all = 0, duplex = false } = this.#deps.expected ?? {};
+    const isShort = counted > 0 && counted + (duplex ? 2 : 1) < all;
     return isShort || (last !== undefined && isStopped(last));
   }
 

@@ -8,7 +8,7 @@ import { createIppPrinter } from "#printing/printers/drivers/ipp/ipp.ts";
 import { isFault } from "#runtime/faults.ts";
 import { createFastClock } from "#test/fakes/clock.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
-import { kindsOfNonsense } from "#test/fakes/printers/printer-nonsense.ts";
+import { kindsOfNonsense, type NonsenseKind } from "#test/fakes/printers/printer-nonsense.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../driver-fixture.ts";
 
 const open = async () => {
@@ -45,14 +45,30 @@ for (const kind of kindsOfNonsense) {
     assert.deepEqual([evidence.final, evidence.impressions], ["completed", printer.paper.length]);
     await printer.close();
   });
+}
 
+const statelessKinds: readonly NonsenseKind[] = ["no-attributes", "wild-values"];
+
+for (const kind of statelessKinds)
+  test(`if a printer describes its jobs with ${kind}, its own state tells the end, without a count`, async () => {
+    const { printer, device } = await open();
+    printer.answer(kind, [operations.getJobAttributes, operations.getJobs]);
+    const { final, impressions, reasons } = await device.print(buildPrintOrder(3), createRecordingWatcher());
+    assert.deepEqual(
+      [final, impressions, reasons, printer.paper.length],
+      ["completed", undefined, ["job-end-untold"], 3],
+    );
+    await printer.close();
+  });
+
+for (const kind of kindsOfNonsense.filter((each) => !statelessKinds.includes(each))) {
   test(`if a printer answers every status query with ${kind}, no unproven page is charged`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.getJobAttributes, operations.getJobs]);
     const order = buildPrintOrder(3);
     const following = createRecordingWatcher();
     const printing = device.print(order, following);
-    await following.until(({ reasons }) => reasons?.includes("printer-unreachable") ?? false);
+    await following.until(({ state }) => state === "stopped");
     following.stop();
     const evidence = await printing;
     assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["unknown", undefined, true]);
