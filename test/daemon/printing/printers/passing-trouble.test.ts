@@ -1,5 +1,6 @@
 // Tests how long the box waits for a printer that does not take a print yet, and that it never sends a page twice.
 import assert from "node:assert/strict";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import type { PrinterDevice, PrinterStatus } from "#printing/printers/drivers/driver-interface.ts";
 import { maxSilenceMs, withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
@@ -28,7 +29,7 @@ async function printDuring({ trouble, lastsMs, status, document, silentSince }: 
     async print(order, watcher) {
       tries += 1;
       if (clock.monotonic() - startedAt >= lastsMs) return { source: "ipp", final: "completed", sent: true };
-      if (document) await Array.fromAsync(order.document());
+      if (document) await buffer(order.document());
       if (document === "refuses") await watcher.refused?.();
       throw printerFault("not now", "later", trouble);
     },
