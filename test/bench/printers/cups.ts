@@ -90,7 +90,7 @@ function prepareJob(server: CupsServer, queue: string, document: Buffer, order: 
   const options = [
     ...["-h", server.at("socket"), "-U", order.user ?? "amelie", "-d", queue],
     ...["-t", order.title ?? "Essay", "-n", String(order.copies ?? 1)],
-    ...["-o", "collate=true", "-o", "finishings=3"],
+    ...["-o", "collate=true"],
     ...["-o", `sides=${order.isTwoSided ? "two-sided-long-edge" : "one-sided"}`],
     ...["-o", `print-color-mode=${order.isBlack ? "monochrome" : "color"}`],
   ];

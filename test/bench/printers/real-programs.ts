@@ -20,11 +20,16 @@ const buildCommand = (port: string): string => String.raw`{
   cat "$1"
 } | socat -t 120 - TCP:127.0.0.1:${port}`;
 
+/** Without these, CUPS's driverless queue prints in black. */
+const colorAttributes = `ATTR keyword print-color-mode-default auto
+ATTR keyword pwg-raster-document-type-supported sgray_8,srgb_8
+`;
+
 export async function startIppeveprinterOnPaper(): Promise<MisbehavingPrinter> {
   const engine = await startEngine();
   const program = await startIppeveprinter({
     command: buildCommand(new URL(engine.uri).port),
-    attributes: finisherAttributes,
+    attributes: finisherAttributes + colorAttributes,
   });
   return { ...engine, uri: program.uri, close: () => program.close().then(engine.close) };
 }

@@ -19,7 +19,7 @@ export type Operation = keyof typeof operations;
 export const model = "Example Laser 90";
 /** How long a job waits for its document. */
 export const documentTimeoutMs = 120_000;
-export const finishings = { none: 3, staple: 4 } as const;
+export const finishings = { none: 3, staple: 20 } as const;
 
 const keywords = (...values: readonly string[]): Attribute => attribute("keyword", ...values);
 
