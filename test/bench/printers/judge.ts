@@ -56,13 +56,14 @@ function describeUnavoidable(order: Order, { paper }: Outcome): string[] | undef
   return paper === "nothing" || paper === "as-ordered-or-nothing" ? [] : undefined;
 }
 
-function summarize({ paper, hasOtherPassed }: Seen): string {
-  if (paper.length === 0) return "nothing";
+function summarize({ paper, hasOtherPassed, isUnfinished }: Seen): string {
   const sheets = new Set(paper.map(({ sheet }) => sheet)).size;
+  const ink = paper.some(({ isColor }) => isColor) ? "colour" : "black";
   return [
-    `${paper.length} sides on ${sheets} sheets in ${paper.some(({ isColor }) => isColor) ? "colour" : "black"}`,
+    paper.length === 0 ? "nothing" : `${paper.length} sides on ${sheets} sheets in ${ink}`,
     ...(paper.some(({ isStapled }) => isStapled) ? ["stapled"] : []),
     ...(hasOtherPassed === false ? ["and the next job waited"] : []),
+    ...(isUnfinished ? ["and the job has not ended"] : []),
   ].join(", ");
 }
 
@@ -91,8 +92,9 @@ export function judge(trial: Trial, seen: Seen, system: PrintSystem): Verdict {
   const lesser = matches(describeUnavoidable(order, right)) ? "unavoidable" : "wrong";
   const grade = matches(describeOrder(order)) ? "as ordered" : lesser;
   const due = system.priceOf(paper, order);
+  // A message often repeats the job's own sentence.
   const text = seen.sentences
-    .filter(Boolean)
+    .filter((one, _, all) => one !== "" && !all.some((other) => other !== one && other.includes(one)))
     .join(" / ")
     .replaceAll(/[\u2068\u2069]/g, "");
   const needsSentence = grade !== "as ordered" || right.paper === "after-release";

@@ -39,25 +39,35 @@ export interface Seen extends Standing {
   /** The sides that came out after the release, without the second person's. */
   readonly paper: readonly Side[];
   readonly document: number;
+  /** The system was still at work on the job when the trial ended. */
+  readonly isUnfinished?: boolean;
   /** Where the printer holds a job: whether a second person's came out meanwhile. */
   readonly hasOtherPassed?: boolean;
 }
 
 export const pages = 4;
-/** How long all must stay at rest, so that a late page or a late charge is seen. */
-const restMs = 12_000;
 const pollMs = 4_000;
+/** All must be found at rest so many times in a row, so that a late page or a late charge is seen. */
+const pollsAtRest = 3;
 
-/** Waits until `holds` has held for a while, or the trial's patience has run out. */
-async function waitForRest(patienceMs: number, holds: () => Promise<boolean> | boolean): Promise<void> {
+/** Waits until `holds` has held for a while. Returns false if the patience ran out first. */
+export async function waitForRest(
+  patienceMs: number,
+  holds: () => Promise<boolean> | boolean,
+): Promise<boolean> {
   const end = systemClock.monotonic() + patienceMs;
-  for (let since = systemClock.monotonic(); systemClock.monotonic() < since + restMs; ) {
+  for (let atRest = 0; atRest < pollsAtRest; ) {
     await systemClock.sleep(pollMs);
-    if (await holds()) continue;
-    since = systemClock.monotonic();
-    if (since > end) return;
+    atRest = (await holds()) ? atRest + 1 : 0;
+    if (atRest === 0 && systemClock.monotonic() > end) return false;
   }
+  return true;
 }
+
+/** Whether the printer has nothing left to print by itself. */
+export const isIdle = ({ requests, jobs }: MisbehavingPrinter): boolean =>
+  !requests.some(({ operation, answer }) => operation === "document" && answer === undefined) &&
+  jobs.every((job) => hasEnded(job) || job.state === "held" || job.plan === undefined);
 
 /** `id` is even. It and the next number mark the trial's documents, and name its people. */
 export async function play(
@@ -70,11 +80,8 @@ export async function play(
   if (send === undefined) return { note, paper: [], document: id, charge: 0, sentences: [] };
   const sendDocument = (number: number): Promise<SentJob> =>
     send(number, markedDocument(number, pages, { color: true }), trial.order);
-  const isIdle = (): boolean =>
-    !printer.requests.some(({ operation, answer }) => operation === "document" && answer === undefined) &&
-    printer.jobs.every((job) => hasEnded(job) || job.state === "held" || job.plan === undefined);
-  const waitForEnd = (job: SentJob): Promise<void> =>
-    waitForRest(trial.patienceMs, async () => isIdle() && (await job.isOver()));
+  const waitForEnd = (job: SentJob): Promise<boolean> =>
+    waitForRest(trial.patienceMs, async () => isIdle(printer) && (await job.isOver()));
   const printOther = async (): Promise<boolean> => {
     const other = await sendDocument(id + 1);
     await other.release();
@@ -88,8 +95,6 @@ export async function play(
     await printer.switchOn();
   }
   const job = await sendDocument(id);
-  // The pages of a calibration may still be coming out.
-  if (!isIdle()) await waitForRest(trial.patienceMs, isIdle);
   const before = printer.paper.length;
   if (trial.beginsLater && trial.habit) printer.setHabits([trial.habit]);
   await job.release();
@@ -99,8 +104,8 @@ export async function play(
     whileHeld = { hasOtherPassed: await printOther(), sentences: (await job.read()).sentences };
     printer.releaseHeld();
   }
-  await waitForEnd(job);
+  const isUnfinished = !(await waitForEnd(job));
   const { charge, sentences } = await job.read();
   const paper = printer.paper.slice(before).filter(({ document }) => document !== id + 1);
-  return { note, paper, document: id, charge, sentences, ...whileHeld };
+  return { note, paper, document: id, charge, sentences, isUnfinished, ...whileHeld };
 }

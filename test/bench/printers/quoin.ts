@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
+import type { CalibrationAnswers, PrinterView } from "#features/printers/routes/printers.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { type BoxProcess, removeDirectory, startBoxProcess, until } from "#test/e2e/support/box-process.ts";
 import { freePort } from "#test/fakes/free-port.ts";
@@ -10,9 +11,10 @@ import type { Side } from "#test/fakes/misbehaving-printer/engine.ts";
 import { type Order, printerLogin } from "#test/fakes/misbehaving-printer/habits.ts";
 import { attribute, encodeMessage, tags } from "#test/fakes/misbehaving-printer/ipp-encoding.ts";
 import type { MisbehavingPrinter } from "#test/fakes/misbehaving-printer/printer.ts";
-import type { PrintSystem, Queue, SentJob } from "./play.ts";
+import { isIdle, type PrintSystem, type Queue, type SentJob, waitForRest } from "./play.ts";
 import type { Trial } from "./trials.ts";
 
+const calibrationMs = 90_000;
 const credit = 50_000;
 /** The price of a side. Each differs, so that a charge shows what the box believes. */
 const prices = { mono: 500, color: 2_000, monoDuplex: 400, colorDuplex: 1_700 };
@@ -129,8 +131,32 @@ async function awaitJob(
   };
 }
 
-async function calibrate(operator: Caller, name: string, _printer: MisbehavingPrinter): Promise<void> {
-  await operator(`POST /printers/${name}/calibration`);
+/** What a person who looks at the calibration's sheets would answer. */
+function lookAtSheets(paper: readonly Side[]): Required<CalibrationAnswers> {
+  const [first, second] = paper;
+  const lastSheet = paper.filter(({ sheet }) => sheet === paper.at(-1)?.sheet);
+  return {
+    cameOut: first !== undefined,
+    sheets: new Set(paper.map(({ sheet }) => sheet)).size,
+    bothSides: second !== undefined && second.sheet === first?.sheet,
+    red: second?.isColor === true,
+    black: lastSheet.every(({ isColor }) => !isColor),
+  };
+}
+
+/** Calibrates as an operator who stands at the printer. Returns the sentence of a failure, or "". */
+async function calibrate(operator: Caller, name: string, printer: MisbehavingPrinter): Promise<string> {
+  const route = `POST /printers/${name}/calibration`;
+  const failure = await catchRefusal(operator(route, { attended: true }));
+  // The box may have answered before the last sheet is out.
+  await waitForRest(calibrationMs, () => isIdle(printer));
+  const { questions = [] } = (await operator<PrinterView>(`GET /printers/${name}`)).calibration ?? {};
+  if (questions.length === 0) return failure;
+  const seen = lookAtSheets(printer.paper);
+  const answers = seen.cameOut
+    ? Object.fromEntries(questions.map((question) => [question, seen[question]]))
+    : { cameOut: false };
+  return (await catchRefusal(operator(route, { answers }))) || failure;
 }
 
 async function addPrinter(
@@ -143,7 +169,7 @@ async function addPrinter(
   const login = habit?.endsWith("password") && { login: printerLogin };
   const refusal = await catchRefusal(operator(`PUT /printers/${name}`, { uri: printer.uri, ...login }));
   if (refusal !== "") return { note: `not added: ${refusal}` };
-  const failure = await catchRefusal(calibrate(operator, name, printer));
+  const failure = await calibrate(operator, name, printer);
   await operator(`PUT /queues/${name}`, { mode: "pull", printers: [name] });
   return {
     note: failure && `calibration: ${failure}`,

@@ -388,14 +388,14 @@ const takingTheJob = {
     begins: "any-time",
   },
   "wants-account": {
-    does: "Refuses a job that names no account, with account-info-needed.",
+    does: "Refuses a job that names no account number, with account-info-needed.",
     source: `${cups} main; apple/cups issue 4169`,
     right: { paper: "nothing", cause: "wants-account" },
     decides: ["fate"],
     begins: "any-time",
   },
   "aborts-without-account": {
-    does: "Takes a job that names no account, and aborts it with the reason account-info-needed.",
+    does: "Takes a job that names no account number, and aborts it with the reason account-info-needed.",
     source: `${cups} monitor_printer and issue 1361`,
     right: { paper: "nothing", cause: "wants-account" },
     decides: ["fate"],

@@ -71,8 +71,11 @@ const textOf = (attributes: Attributes, name: string): string => String(first(at
 const pick = (attributes: Attributes, keeps: (name: string) => boolean): Attributes =>
   Object.fromEntries(Object.entries(attributes).filter(([name]) => keeps(name)));
 
+/** An account is a number. CUPS sends the user's name in its place, which is not enough. */
 const namesAccount = ({ given, options }: Request): boolean =>
-  ["job-account-id", "job-accounting-user-id"].some((name) => textOf({ ...given, ...options }, name) !== "");
+  ["job-account-id", "job-accounting-user-id"].some((name) =>
+    /^\d+$/.test(textOf({ ...given, ...options }, name)),
+  );
 
 /** What may precede document-format at a printer that wants it early. */
 const earlyAttribute =
