@@ -1,8 +1,10 @@
 // Shows the state as it will be once the cluster has booked this box's offline journal. The changes of the
 // entries not yet booked are laid over the local replica. Those changes are computed by the same command that
 // later books the entries.
+import type { CommandId } from "#domain/ids.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { DrainPosition, JournalEntry } from "#state/journal.ts";
+import { type IdempotencyRecord, keys } from "#state/storage/keys.ts";
 import {
   type KeyChange,
   type OfflineContext,
@@ -10,7 +12,7 @@ import {
   readEpoch,
   type Text,
 } from "./cluster-interface.ts";
-import { isSummedKey, RecordDelta } from "./summed-records.ts";
+import { type ChangeSource, isSummedKey, RecordDelta } from "./summed-records.ts";
 
 interface OverlayValue {
   /** Undefined if the key was deleted. */
@@ -20,13 +22,20 @@ interface OverlayValue {
   readonly revision: number;
 }
 
+interface OverlaySum {
+  readonly sum: RecordDelta;
+  revision: number;
+  /** The revision of the replica's record at which the sum was last cleared of credited payments. */
+  checkedAt?: number;
+}
+
 interface OverlayEntry {
   readonly sequence: number;
   readonly keys: readonly string[];
 }
 
 /** An offline journal entry that is not on disk yet, with the changes that it makes to the state. */
-interface DraftEntry extends OverlayEntry {
+interface DraftEntry extends OverlayEntry, ChangeSource {
   readonly writes: ReadonlyMap<string, string | undefined>;
   readonly before: ReadonlyMap<string, string | undefined>;
 }
@@ -39,7 +48,7 @@ const draftRevision = -1;
 export class Overlay {
   readonly #context: OfflineContext;
   readonly #overlaid = new Map<string, OverlayValue>();
-  readonly #sums = new Map<string, { readonly sum: RecordDelta; revision: number }>();
+  readonly #sums = new Map<string, OverlaySum>();
   /** The state changes that each journal entry makes, oldest entry first. */
   #layers: OverlayEntry[] = [];
   #draft = new Map<string, string | undefined>();
@@ -74,9 +83,23 @@ export class Overlay {
     const found = copy.get(key);
     const own = this.#sums.get(key);
     if (!own) return found;
+    // The cluster credits a payment and stores its idempotency record in one transaction.
+    if (found && found.revision !== own.checkedAt) {
+      own.sum.dropPayments(this.#isCredited);
+      own.checkedAt = found.revision;
+    }
     const record = own.sum.applyTo(found && JSON.parse(found.value), readEpoch(copy, box).drained);
     return { value: JSON.stringify(record), revision: Math.max(found?.revision ?? 0, own.revision) };
   }
+
+  /**
+   * Whether the replica shows that the cluster has credited a payment, as it does if only its answer was lost,
+   * or if another box took the same payment. An observer's replica has no idempotency records, and cannot tell.
+   */
+  readonly #isCredited = (payment: CommandId): boolean => {
+    const found = this.#context.copy.get(keys.receipt(payment));
+    return found !== undefined && !isRefusal((JSON.parse(found.value) as IdempotencyRecord).outcome);
+  };
 
   covers(key: string): boolean {
     return this.#overlaid.has(key);
@@ -87,8 +110,8 @@ export class Overlay {
    * in no particular order.
    */
   *keysUnder(prefix: string): Generator<string> {
-    for (const keys of [this.#overlaid, this.#sums])
-      for (const key of keys.keys()) if (key.startsWith(prefix)) yield key;
+    for (const changed of [this.#overlaid, this.#sums])
+      for (const key of changed.keys()) if (key.startsWith(prefix)) yield key;
   }
 
   /**
@@ -102,10 +125,12 @@ export class Overlay {
     const stamp = { at: entry.at, box, order: 0, preview: true } as const;
     const { outcome, writes } = decide({ name: "drain", by, box, entries: [entry] }, this.readDraft, stamp);
     if (isRefusal(outcome) || (outcome as DrainPosition).drained !== entry.sequence) return false;
-    const keys = [...writes.keys()];
-    const before = new Map(keys.filter(isSummedKey).map((key) => [key, this.readDraft(key)?.value]));
+    const written = [...writes.keys()];
+    const before = new Map(written.filter(isSummedKey).map((key) => [key, this.readDraft(key)?.value]));
     for (const [key, value] of writes) this.#draft.set(key, value);
-    this.#drafted.push({ sequence: entry.sequence, keys, writes, before });
+    const { sequence, fact } = entry;
+    const payment = fact.kind === "paid-in" && !fact.here ? fact.command.id : undefined;
+    this.#drafted.push({ sequence, payment, keys: written, writes, before });
     return true;
   }
 
@@ -115,12 +140,13 @@ export class Overlay {
    */
   commitDraft(revision: number): readonly KeyChange[] {
     const settled = [...this.#draft].map(([key, value]) => ({ key, value }));
-    for (const { sequence, keys, writes, before } of this.#drafted) {
+    for (const { sequence, payment, keys: written, writes, before } of this.#drafted) {
       for (const [key, value] of writes) {
-        if (isSummedKey(key)) this.#add(key, { sequence, before: before.get(key), after: value, revision });
+        if (isSummedKey(key))
+          this.#add(key, { sequence, payment, before: before.get(key), after: value, revision });
         else this.#overlaid.set(key, { value, by: sequence, revision });
       }
-      this.#layers.push({ sequence, keys });
+      this.#layers.push({ sequence, keys: written });
     }
     this.dropDraft();
     return settled;
@@ -130,18 +156,21 @@ export class Overlay {
     key: string,
     {
       sequence,
+      payment,
       before,
       after,
       revision,
-    }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
+    }: ChangeSource & { before?: string | undefined; after?: string | undefined; revision: number },
   ): void {
     // The journal entry deleted an allowance (credit set aside for this box) from an earlier generation of
     // the journal. The deletion is not shown here. The replica shows it once the cluster has booked the
     // entry.
     if (after === undefined) return;
+    // The replica may have received the payment while its entry was being written.
+    if (payment !== undefined && this.#isCredited(payment)) return;
     const record = JSON.parse(after);
     const own = this.#sums.get(key) ?? { sum: new RecordDelta(record), revision };
-    own.sum.add(sequence, before === undefined ? undefined : JSON.parse(before), record);
+    own.sum.add({ sequence, payment }, before === undefined ? undefined : JSON.parse(before), record);
     own.revision = revision;
     this.#sums.set(key, own);
   }

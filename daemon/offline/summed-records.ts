@@ -1,12 +1,19 @@
 // Shows the offline journal's changes to accounts and allowances (credit set aside for this box) on top of
 // the replica of the state. They are applied as differences, not as whole values, because other boxes can
 // change the same accounts while this box's journal entries wait to be booked.
+import type { CommandId } from "#domain/ids.ts";
 
 /** A record whose numeric fields are integers; a missing field counts as 0. */
 type Numbers = Readonly<Record<string, unknown>>;
 
-interface Addition {
+/** The journal entry that a change comes from. */
+export interface ChangeSource {
   readonly sequence: number;
+  /** The id of the entry's payment, if the cluster may also credit that payment without the journal. */
+  readonly payment: CommandId | undefined;
+}
+
+interface Addition extends ChangeSource {
   readonly by: ReadonlyMap<string, number>;
 }
 
@@ -36,7 +43,7 @@ export class RecordDelta {
     this.#template = template;
   }
 
-  add(sequence: number, before: Numbers | undefined, after: Numbers): void {
+  add({ sequence, payment }: ChangeSource, before: Numbers | undefined, after: Numbers): void {
     const by = new Map<string, number>();
     for (const name of new Set([...Object.keys(before ?? {}), ...Object.keys(after)])) {
       if (!isNumeric(before?.[name]) || !isNumeric(after[name]) || name === "at" || name === "epoch")
@@ -47,8 +54,18 @@ export class RecordDelta {
     for (const name of givenFields)
       if (JSON.stringify(before?.[name]) !== JSON.stringify(after[name]))
         this.#given.set(name, { sequence, value: after[name] });
-    this.#additions.push({ sequence, by });
+    this.#additions.push({ sequence, payment, by });
     this.#count(by, 1);
+  }
+
+  /** Stops adding the payments that the replica's record includes already. */
+  dropPayments(isCredited: (payment: CommandId) => boolean): void {
+    const kept: Addition[] = [];
+    for (const addition of this.#additions) {
+      if (addition.payment !== undefined && isCredited(addition.payment)) this.#count(addition.by, -1);
+      else kept.push(addition);
+    }
+    this.#additions = kept;
   }
 
   /**

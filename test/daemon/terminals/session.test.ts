@@ -297,6 +297,38 @@ test("a terminal ignores job prices that arrive late for the previous sign-in, a
   assert.equal(life.session.state.name, "list");
 });
 
+test("a terminal never shows the credit of the previous card's holder, even if that arrives late", () => {
+  const life = new TerminalSimulation();
+  const signIn = (number: string): number => {
+    life.now += 5_000;
+    life.receive({ name: "card", number });
+    life.receive({ name: "known", id: life.lastId, person: people[number] as Person });
+    return life.lastId;
+  };
+  const list = (id: number, amount: number): void => {
+    const userCredit = {
+      balance: money(amount),
+      reserved: money(0),
+      spendable: money(amount),
+      limited: true,
+    };
+    life.receive({ name: "listed", id, jobs: [], userCredit });
+    life.receive({ name: "priced", id: life.lastId, prices: [] });
+  };
+  const shown = (): number | undefined => {
+    const screen = buildScreen(life.session, life.now);
+    return "credit" in screen ? screen.credit : undefined;
+  };
+  const before = signIn("card-robot");
+  list(before, 9_000);
+  assert.equal(shown(), 9_000);
+  const now = signIn("card-amelie");
+  list(before, 9_000);
+  assert.equal(shown(), undefined);
+  list(now, 2_000);
+  assert.equal(shown(), 2_000);
+});
+
 test("a terminal lists only the user's own held jobs", () => {
   const life = new TerminalSimulation();
   life.receive({ name: "card", number: "card-amelie" });
