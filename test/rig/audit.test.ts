@@ -59,6 +59,7 @@ class SampleRun {
   paper = [1, 2].map((impression) => ({ job: 1, name: "f00d act-3-of-rig", impression }));
   boxes: {
     name: string;
+    isObserver?: boolean;
     rows?: AnyRow[];
     balance?: number;
     reserved?: number;
@@ -107,6 +108,7 @@ class SampleRun {
     const boxes = this.boxes.map(
       ({
         name,
+        isObserver = false,
         rows = this.rows,
         balance = 500,
         reserved = 0,
@@ -118,6 +120,7 @@ class SampleRun {
         return {
           name,
           id: `id-${name.at(-1)}`,
+          isObserver,
           dump,
           credits: [{ login: "ann", balance, reserved }],
           jobs,
@@ -194,6 +197,28 @@ test("the soak test's accounting check allows a box to show its own offline char
   assert.deepEqual(auditUnbookedCharge("box1"), []));
 test("the soak test's accounting check flags a box that shows another box's charge before the cluster has recorded it", () =>
   assert.match(auditUnbookedCharge("box2").join(), /ann was shown 1000 at box2/));
+
+/** Audits a run in which box 1 journalled the top-up of 20.00, and then showed it twice while cut off. */
+function auditRepeatedTopUp(isObserver: boolean, wasLinkedSince = false): string[] {
+  const sample = new SampleRun();
+  sample.boxes[0] = { name: "box1", isObserver };
+  sample.movements[0].reported.splice(0, 1, { box: "box1", balance: 2_000, at: 10, alone: true });
+  if (wasLinkedSince) sample.show({ balance: 1_500, beganAt: 32, endedAt: 33 });
+  sample.show({ on: "terminal", balance: 3_500, beganAt: 35, endedAt: 36, alone: true });
+  return sample.audit();
+}
+
+test("only an observer may show a journalled top-up twice, and only until its journal is booked", () => {
+  assert.deepEqual(auditRepeatedTopUp(true), []);
+  assert.match(auditRepeatedTopUp(true, true).join(), /ann was shown 3500/);
+  assert.match(auditRepeatedTopUp(false).join(), /ann was shown 3500/);
+});
+
+test("the report of a wrong balance says when it was read, and what the box had answered", () =>
+  assert.match(
+    auditRepeatedTopUp(false).join(),
+    /read from 35 ms to 36 ms, .*row 2 \(act-2-of-rig\) of -500 leaves 1500, made by box1, answered at 30 ms by box1/,
+  ));
 
 const violationCases: Readonly<
   Record<string, { readonly make: (sample: SampleRun) => void; readonly says: RegExp }>

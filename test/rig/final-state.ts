@@ -23,6 +23,7 @@ export interface LiveJob {
 export interface BoxFacts {
   readonly name: string;
   readonly id: string;
+  readonly isObserver?: boolean;
   /** Exact output of `ledger dump --json`. */
   readonly dump: string;
   readonly credits: readonly Credit[];
@@ -88,6 +89,7 @@ async function readCreditsAndJobs(site: Site, i: number): Promise<QuietFacts> {
   return {
     name,
     id,
+    isObserver: !site.members.voters.includes(name),
     credits: await readWholeList<Credit>(site, i, "users", ["login", "balance", "reserved"]),
     jobs: await readWholeList<LiveJob>(site, i, "jobs", ["number", "title", "state"]),
     counted: await countedPages(site, i),

@@ -26,11 +26,16 @@ export function* orderViolations(
 ): Generator<string> {
   const accounts = accountsOf(history, new Map(boxes.map(({ id, name }) => [id, name])), rows);
   for (const placed of accounts.values()) yield* inOrder(placed);
+  const observers = new Set(boxes.filter(({ isObserver }) => isObserver).map(({ name }) => name));
   for (const [login, looks] of Map.groupBy(history.looks, (look) => look.login)) {
     const placed = accounts.get(login) ?? [];
     const answered = new AnsweredRows(placed);
     const prints = listPrints(history, login, placed);
-    for (const look of looks) yield* current(look, placed, answered, prints);
+    for (const look of looks) {
+      const mayRepeat = look.alone === true && observers.has(look.boxes[0] ?? "");
+      const repeated = mayRepeat ? listUnbookedTopUps(look, placed, history) : [];
+      yield* current(look, { placed, answered, prints, repeated });
+    }
   }
 }
 
@@ -110,11 +115,43 @@ function* inOrder(placed: readonly OrderedRow[]): Generator<string> {
   }
 }
 
+/** Says whether a box may have written a top-up to its journal. A cut-off box's answer may have been lost. */
+const mayBeJournalled = ({ kind, reported, boxes }: Movement, box: string, alone: boolean): boolean =>
+  reported.some((answer) => answer.alone && answer.box === box) ||
+  (alone && kind === "top-up" && boxes.includes(box));
+
+/** Lists the top-ups that a cut-off box may have journalled since it was last seen with its journal booked. */
+function listUnbookedTopUps(
+  { boxes: [box = ""], beganAt, endedAt }: BalanceReading,
+  placed: readonly OrderedRow[],
+  { looks }: History,
+): OrderedRow[] {
+  const linked = looks.findLast((look) => look.boxes[0] === box && !look.alone && look.endedAt < beganAt);
+  const since = linked?.beganAt ?? Number.NEGATIVE_INFINITY;
+  return placed.filter(
+    ({ movement }) =>
+      movement &&
+      movement.endedAt >= since &&
+      movement.beganAt <= endedAt &&
+      mayBeJournalled(movement, box, true),
+  );
+}
+
+/** Number of ledger rows that the report of a wrong balance describes. */
+const maxRowsTold = 20;
+
+/** What can explain the balance that a box showed for an account. */
+interface AccountFacts {
+  readonly placed: readonly OrderedRow[];
+  readonly answered: AnsweredRows;
+  readonly prints: readonly Print[];
+  /** The top-ups that an observer may count twice, since it cannot tell that its replica has them already. */
+  readonly repeated: readonly OrderedRow[];
+}
+
 function* current(
   { on, login, balance, boxes, beganAt, endedAt, alone = false }: BalanceReading,
-  placed: readonly OrderedRow[],
-  answered: AnsweredRows,
-  prints: readonly Print[],
+  { placed, answered, prints, repeated }: AccountFacts,
 ): Generator<string> {
   const at = boxes[0] ?? "";
   const min = answered.before(at, beganAt);
@@ -129,8 +166,19 @@ function* current(
     { length: reserved / sidePrice + 1 },
     (_, sides) => balance + sides * sidePrice,
   );
-  if (isPossible(balances, { box: at, alone }, seen, begun)) return;
-  yield `${login} was shown ${balance} ${on ? `on the ${on} ` : ""}at ${at}${alone ? ", which was cut off" : ""}; after row ${min} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}${reserved > 0 ? `, less at most ${reserved} for prints under way` : ""}`;
+  if (isPossible(balances, { box: at, alone, repeated }, seen, begun)) return;
+  const rows = begun
+    .slice(-maxRowsTold)
+    .map((row) => describeRow(row, at))
+    .join("; ");
+  yield `${login} was shown ${balance} ${on ? `on the ${on} ` : ""}at ${at}${alone ? ", which was cut off" : ""}; after row ${min} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}${reserved > 0 ? `, less at most ${reserved} for prints under way` : ""}. It was read from ${formatMs(beganAt)} to ${formatMs(endedAt)}, and the last rows begun were: ${rows}`;
+}
+
+function describeRow({ n, amount, balance, box: maker, movement, title }: OrderedRow, box: string): string {
+  const answer = movement?.reported.find((each) => each.box === box);
+  const said = answer ? `answered ${answer.alone ? "alone " : ""}at ${formatMs(answer.at)}` : "not answered";
+  const asked = movement?.boxes.includes(box) ? `, ${said} by ${box}` : "";
+  return `row ${n} (${movement?.id ?? title}) of ${amount} leaves ${balance}, made by ${maker}${asked}`;
 }
 
 /**
@@ -142,23 +190,22 @@ function* current(
  */
 function isPossible(
   balances: readonly number[],
-  { box, alone }: { readonly box: string; readonly alone: boolean },
+  {
+    box,
+    alone,
+    repeated,
+  }: { readonly box: string; readonly alone: boolean } & Pick<AccountFacts, "repeated">,
   seen: readonly number[],
   begun: readonly OrderedRow[],
 ): boolean {
   const isItsOwn = ({ movement, box: maker }: OrderedRow): boolean =>
-    movement
-      ? movement.reported.some((answer) => answer.alone && answer.box === box) ||
-        // A cut-off box may have journalled a top-up whose answer was lost.
-        (alone && movement.kind === "top-up" && movement.boxes.includes(box))
-      : maker === box;
+    movement ? mayBeJournalled(movement, box, alone) : maker === box;
   // Goes back from the newest balance, and keeps the sums that the box's own later rows can make.
   const sums = new Set([0]);
   const add = ({ amount }: OrderedRow): void => {
     for (const sum of [...sums]) sums.add(sum + amount);
   };
-  // A top-up that was also booked at another box stays in this one's journal until the cluster has read that.
-  if (alone) begun.filter((row) => isItsOwn(row) && row.box !== box).forEach(add);
+  repeated.forEach(add);
   for (let back = 1; back <= seen.length; back++) {
     const booked = seen.at(-back) ?? 0;
     if (balances.some((balance) => sums.has(balance - booked))) return true;

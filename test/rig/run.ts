@@ -1,12 +1,14 @@
 // npm run soak -- [--minutes N] [--seed S] [--boxes N] [--links namespaces|proxies] [--logs DIR]: runs real
 // boxes with simulated users and faults, and exits 1 on any violation. The same seed gives the same plan of
-// faults. Before the N minutes come lasting faults: one for every five minutes, or those of `--lasting KIND,…`.
+// faults. After a violation, the history, logs and ledgers are kept even without `--logs`.
+// Before the N minutes come lasting faults: one for every five minutes, or those of `--lasting KIND,…`.
 // `--planted [NAME]` builds deliberate bugs into the product, each of which must be found. `--kills
 // N` only kills the box that leads the cluster, N times, and measures how long balances cannot be changed.
 // `--store N` writes the changes of N jobs to an etcd, whose database file must not keep growing
 // (`test/rig/store-soak.ts`). `--years N [--days N] [--people N]` lets three boxes live N school years under
 // a moved clock, and exits 1 if anything grows but the ledger (`test/rig/years/soak.ts`).
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { systemRandom } from "#runtime/random.ts";
@@ -119,9 +121,11 @@ const options = {
 // Use fewer users with `--kills`, to measure the leader election and not the requests that pile up during it.
 const result = await runSoak(kills === undefined ? options : { ...options, places: 8 }, trouble);
 report(result);
-if (values.logs !== undefined) {
-  await saveLogs(values.logs, result);
-  await writeFile(join(values.logs, "history.json"), JSON.stringify(result.history));
+if (values.logs !== undefined || result.violations.length > 0) {
+  const directory = values.logs ?? (await mkdtemp(join(tmpdir(), "quoin-soak-")));
+  await saveLogs(directory, result);
+  await writeFile(join(directory, "history.json"), JSON.stringify(result.history));
+  say(`the history, logs and ledgers are in ${directory}`);
 }
 process.exit(result.violations.length > 0 ? 1 : 0);
 
