@@ -1,7 +1,18 @@
 // Opens the ledger, the permanent record of jobs, money movements and other events. Only the `Keeper` class
 // writes to it.
-import type { AccountId, BoxId, CommandId, JobId, PaymentId, RowId, TillName, UserId } from "#domain/ids.ts";
-import type { JobRow, MoneyRow, Row, TillRow } from "#domain/money/ledger.ts";
+
+import type {
+  AccountId,
+  BoxId,
+  CommandId,
+  JobId,
+  PaymentId,
+  PrinterName,
+  RowId,
+  TillName,
+  UserId,
+} from "#domain/ids.ts";
+import type { AttemptRow, JobRow, MoneyRow, Row, TillRow } from "#domain/money/ledger.ts";
 import { BooksFile, type OpenOptions } from "./ledger-database.ts";
 import {
   type PauseBetweenSlices,
@@ -35,6 +46,7 @@ import {
 import { type NumberedRow, readRowsToReview } from "./reviews/review.ts";
 import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./searches/entry-search.ts";
 import { countPayments, listPaymentIds, type PaymentIdQuery } from "./searches/payments.ts";
+import { readPrintEnds } from "./searches/print-ends.ts";
 import {
   createTillHeldReader,
   listRecentDifferenceRows,
@@ -134,6 +146,8 @@ export interface Books {
   /** Returns up to two jobs to which the box gave this number, newest first. */
   jobsByNumber(box: BoxId, number: number): readonly JobRow[];
   jobByWatermark(number: string): JobRow | undefined;
+  /** The latest prints at a printer from `since` on, newest first, with those of which nothing came out. */
+  printEndsAt(printer: PrinterName, since: number): (JobRow | AttemptRow)[];
   /** The underlying SQLite file, to which `Keeper` appends new ledger rows. */
   readonly file: BooksFile;
   close(): void;
@@ -191,6 +205,7 @@ export function openBooks(path: string, options: OpenOptions = {}): Books {
     chargesOfJob: (id) => listJobCharges(file, id),
     hasPrintedSince: (user, since) => hasPrintedSince(file, user, since),
     findJob: (id) => findJob(file, id),
+    printEndsAt: (printer, since) => readPrintEnds(file, printer, since),
     jobByWatermark: (number) => findJobByWatermark(file, number),
     jobsByNumber: (box, number) => findJobsByNumber(file, box, number),
     file,

@@ -37,6 +37,7 @@ export interface LedgerReader
       | "entry"
       | "jobByWatermark"
       | "jobsByNumber"
+      | "printEndsAt"
       | "rowsAfter"
     > {
   readonly rowCount: number;
@@ -169,6 +170,7 @@ export function createLedgerReader({
       return books.rows;
     },
     endedJob: (id) => books.findJob(id),
+    printEndsAt: (printer, since) => books.printEndsAt(printer, since),
     jobByWatermark: (number) => books.jobByWatermark(number),
     jobsByNumber: (box, number) => books.jobsByNumber(box, number),
     isLookedAt: (job, reservation) =>

@@ -67,6 +67,9 @@ export const isSeparateChargeSql =
 /** SQL condition for the rows that can be somebody's change: audit rows, and rows that name an operator. */
 export const mayBeChangeSql = `kind = 'audit' OR instr(json, '"kind":"operator"') > 0`;
 
+/** SQL condition for the rows of releases of which nothing came out. */
+export const isUnprintedAttemptSql = "kind = 'attempt' AND json_extract(json, '$.refusal') IS NULL";
+
 /** The device and the day of a meter reading, as its indexes have them. */
 export const meterPrinterSql = "json_extract(json, '$.reading.printer')";
 export const meterDaySql = "json_extract(json, '$.reading.day')";
@@ -101,6 +104,7 @@ export function prepareReports(database: DatabaseSync): void {
    CREATE INDEX IF NOT EXISTS row_change ON row (seq) WHERE ${mayBeChangeSql};
    CREATE INDEX IF NOT EXISTS row_meter ON row (${meterPrinterSql}, ${meterDaySql}) WHERE kind = 'meter';
    CREATE INDEX IF NOT EXISTS row_meter_day ON row (${meterDaySql}) WHERE kind = 'meter';
+   CREATE INDEX IF NOT EXISTS row_unprinted ON row (json_extract(json, '$.printer'), at) WHERE ${isUnprintedAttemptSql};
    CREATE INDEX IF NOT EXISTS row_refund ON row (at) WHERE kind = 'refund';
    CREATE INDEX IF NOT EXISTS row_order_charge ON row (json_extract(json, '$.job')) WHERE ${isOrderChargeSql};
    DROP INDEX IF EXISTS row_standalone_charge;

@@ -181,6 +181,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
   return {
     endedJobs: (query) => books.endedJobs(includesUser(query.user) ? query : { ...query, users: users() }),
     endedJob: (id) => [books.endedJob(id) ?? []].flat().find(isRowVisible),
+    printEndsAt: (printer, since) => books.printEndsAt(printer, since).filter(isRowVisible),
     jobByWatermark: (number) => [books.jobByWatermark(number) ?? []].flat().find(isRowVisible),
     jobsByNumber: (box, number) => books.jobsByNumber(box, number).filter(isRowVisible),
     chargesOfJob: (job) => books.chargesOfJob(job).filter(isRowVisible),

@@ -99,6 +99,7 @@ function hideTitlesInLedger(
       return row && hide(row);
     },
     jobsByNumber: (box, number) => books.jobsByNumber(box, number).map(hide),
+    printEndsAt: (printer, since) => books.printEndsAt(printer, since).map(hide),
     chargesOfJob: (job) => books.chargesOfJob(job).map(hide),
     statement: (account, options) => books.statement(account, options).map(hide),
     timeline: async (query) => (await books.timeline(query)).map(hideEntry),

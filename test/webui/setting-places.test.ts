@@ -64,7 +64,7 @@ const namesSetting = (text: string): boolean =>
 const exempt = [
   /^(cli|stick|fault)\.|^doctor\.config-invalid$/, // They are read at the command line, or while the console is down.
   /^scan\.problem\./, // They are for people who may not change settings.
-  /^(adding|trust)\.|^(discovery\.no-printer|refused\.cloud-not-told)$/, // They mean the settings of another device.
+  /^(adding|trust)\.|^refused\.cloud-not-told$/, // They mean the settings of another device.
   /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
   /^(service\.|papers\.hint$|recording\.legend$|backup\.)/, // They describe the settings and ask for no change.
   // The clock of another box is set on that box's own console.

@@ -1,5 +1,6 @@
 // Runs this box's checks. A new finding gets its check in one of the lists here, and is then a task and a gauge; at
 // the level `needs` also a mail and a failing `quoin doctor`.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { mistakeFindings } from "#features/credit/index.ts";
@@ -25,6 +26,7 @@ import {
   checkStoreSize,
   checkUsbStart,
 } from "./findings/data.ts";
+import { checkFailingPrinters } from "./findings/failing-printers.ts";
 import type { FindingFacts } from "./findings/finding.ts";
 import {
   checkCertificate,
@@ -94,6 +96,7 @@ export const checkSite = (context: DiagnosisContext, language: Language): Promis
     () => checkTerminals(context),
     () => checkSharedSettings(context, language),
     () => checkQueues(context),
+    () => checkFailingPrinters(context, language),
     () => checkUnconfirmed(context),
     () => checkOverruns(context),
     () => checkPresumedSenders(context),

@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
 import { suggestUnusedName } from "#domain/unused-name.ts";
 import { type Language, say } from "#words/index.ts";
-import { reasonSentence } from "#words/reasons.ts";
+import { isSilence, troubleSentence } from "#words/printing/ways-round.ts";
 import { markMovedPrinters } from "./moved-printers.ts";
 import type { FoundPrinter } from "./routes/discovery.ts";
 import type { PrintersContext } from "./service.ts";
@@ -44,15 +44,15 @@ export async function probeAddress(
   if (refused) return refused;
   if (printers.length > 0) return { printers: [] };
   // Prefer the error of an address that answered, because it is more informative than "unreachable".
-  const failure = answers.find(({ trouble }) => trouble !== "printer-unreachable")?.trouble;
+  const troubles = answers.flatMap(({ trouble }) => (trouble && !isSilence([trouble]) ? trouble : []));
+  // Of the paths that were tried, most lead to no printer.
+  const trouble = troubles.find((each) => each !== "printer-not-there") ?? troubles[0];
   const silent = answers.find(({ isSilent }) => isSilent);
-  if (silent && failure === undefined)
+  if (silent && trouble === undefined)
     return { printers: [], sentence: say(language, "discovery.silent-port", { uri: silent.uri }) };
-  const why = failure === undefined ? undefined : reasonSentence(language, failure);
   return {
     printers: [],
-    sentence:
-      why === undefined ? say(language, "discovery.silent") : say(language, "discovery.no-printer", { why }),
+    sentence: trouble === undefined ? say(language, "discovery.silent") : troubleSentence(language, trouble),
   };
 }
 

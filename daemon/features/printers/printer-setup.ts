@@ -1,4 +1,5 @@
 // Adds, changes and removes printers.
+
 import type { Core } from "#core.ts";
 import { maySendJobSecrets } from "#domain/access/secret-destination.ts";
 import { defined } from "#domain/defined.ts";
@@ -13,7 +14,7 @@ import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts
 import { isFault } from "#runtime/faults.ts";
 import { toStoredSettings } from "#state/fields/printer-settings.ts";
 import { type Language, say } from "#words/index.ts";
-import { wayRoundSentence } from "#words/printing/ways-round.ts";
+import { isSilence, troubleSentence } from "#words/printing/ways-round.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { reasonSentence } from "#words/reasons.ts";
 import { describeAnsweringDevice } from "./moved-printers.ts";
@@ -87,9 +88,9 @@ export function probePrinter(
       if (!isFault(error)) throw error;
       if (error.trouble === "printer-replaced") return say(language, "doctor.printer-replaced", { name });
       const { trouble = "printer-unreachable" } = error;
-      if (trouble === "printer-unreachable") return say(language, "doctor.printer-silent", { uri });
-      const reason = reasonSentence(language, trouble) ?? trouble;
-      return `${say(language, "printer.not-reached", { reason })} ${wayRoundSentence(language, trouble)}`;
+      return isSilence([trouble])
+        ? say(language, "doctor.printer-silent", { uri })
+        : troubleSentence(language, trouble);
     },
   );
 }

@@ -28,7 +28,10 @@ export function computeQueueState(
   const activeState = processing && queue.mode !== "pull" ? "processing" : "idle";
   if (queue.mode === "pull" || printer === undefined) return { state: activeState, reasons: holdReasons };
   if (printer.state === "unreachable")
-    return { state: "stopped", reasons: [unreachableReason, ...holdReasons] };
+    return {
+      state: "stopped",
+      reasons: [printer.reasons.length === 0 ? unreachableReason : "other", ...holdReasons],
+    };
   return {
     state: printer.state === "stopped" ? "stopped" : activeState,
     reasons: [...printer.reasons, ...holdReasons],

@@ -3,6 +3,7 @@
 import type { PrinterName, ReservationId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { type Capabilities, listUnsupportedFeatures } from "#domain/printers/printer-capabilities.ts";
+import { listCauses } from "#domain/printers/state-reasons.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { type Clock, dateOf } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -76,11 +77,13 @@ async function sendTestPage(
     readonly state: string;
     readonly reasons?: readonly string[];
   }): void => {
-    if (state === "stopped") stopReason = reasons?.[0] ?? stopReason;
+    if (state === "stopped") stopReason = listCauses(reasons)[0] ?? stopReason;
   };
-  const { final } = await device.print(order, { signal, progress, started: async () => undefined });
+  const { final, reasons } = await device.print(order, { signal, progress, started: async () => undefined });
   if (final === "completed") return undefined;
-  return stopReason ?? (final === "unknown" ? "test-page-unknown" : "test-page-stopped");
+  return (
+    stopReason ?? listCauses(reasons)[0] ?? (final === "unknown" ? "test-page-unknown" : "test-page-stopped")
+  );
 }
 
 /** Builds the print order; undefined if the printer does not accept PDF. */

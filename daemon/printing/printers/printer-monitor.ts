@@ -362,7 +362,7 @@ export class PrinterMonitor {
     } catch (error) {
       if (this.#closing.signal.aborted) return;
       if (this.#conditions.get(name)?.state !== "unreachable")
-        this.#deps.log.warn("printer does not answer", { printer: name, error });
+        this.#deps.log.warn("printer could not be polled", { printer: name, error });
       this.#setCondition(unreachableCondition(name, error));
     }
   }
@@ -402,7 +402,7 @@ export class PrinterMonitor {
 /** The condition of a printer whose poll failed, with the specific problem if it is known. */
 const unreachableCondition = (name: PrinterName, error: unknown): PrinterCondition => ({
   name,
-  state: "unreachable",
+  state: isFault(error) && error.trouble === "printer-busy" ? "processing" : "unreachable",
   reasons:
     isFault(error) && error.trouble !== undefined && error.trouble !== "printer-unreachable"
       ? [error.trouble]

@@ -173,7 +173,7 @@ export const cli = {
   "cli.topped-up": "{login} received {amount}. New balance: {balance}.",
   "cli.adjusted": "Credit of {login} corrected by {amount}. New balance: {balance}.",
   "cli.printer-added": "{name} is ready: {model}.",
-  "cli.printer-added-silent": "{name} is saved, but doesn't answer yet.",
+  "cli.printer-added-silent": "{name} is saved, but isn't ready yet.",
   "cli.printer-calibrated": "{name} is calibrated.",
   "cli.removed": "Deleted: {name}",
   "cli.queue-added": "Printing address: {uri}",

@@ -121,7 +121,7 @@ export const labels = {
   "printer.idle": "ready",
   "printer.processing": "printing",
   "printer.stopped": "stopped",
-  "printer.unreachable": "doesn't answer",
+  "printer.unreachable": "unavailable",
   "printer.unknown": "not asked yet",
   "printer.counted": "only counted",
 

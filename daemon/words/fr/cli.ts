@@ -178,7 +178,7 @@ export const cli: Translation<typeof english> = {
   "cli.topped-up": "{login} a reçu {amount}. Nouveau solde : {balance}.",
   "cli.adjusted": "Crédit de {login} corrigé de {amount}. Nouveau solde : {balance}.",
   "cli.printer-added": "{name} est prête : {model}.",
-  "cli.printer-added-silent": "{name} est enregistrée, mais ne répond pas encore.",
+  "cli.printer-added-silent": "{name} est enregistrée, mais n'est pas encore prête.",
   "cli.printer-calibrated": "{name} est étalonnée.",
   "cli.removed": "Supprimé : {name}",
   "cli.queue-added": "Adresse d'impression : {uri}",

@@ -125,7 +125,7 @@ export const labels: Translation<typeof english> = {
   "printer.idle": "prête",
   "printer.processing": "imprime",
   "printer.stopped": "arrêtée",
-  "printer.unreachable": "ne répond pas",
+  "printer.unreachable": "indisponible",
   "printer.unknown": "pas encore interrogée",
   "printer.counted": "seulement comptée",
 

@@ -79,3 +79,25 @@ test("when a printer is unreachable, the terminal says that it does not answer a
   assert.match(screenText(silent), /Nothing was printed or charged/);
   assert.doesNotMatch(screenText(resultScreen({ waits: true, reasons: ["job-canceled-by-user"] })), /hall:/);
 });
+
+test("a print that came out on one side says so, and its lower price is no refund of missing pages", () => {
+  const screen = resultScreen({ impressions: 3, refunded: money(300), reasons: ["sides-ignored"] });
+  for (const text of [screenText(screen), twoLineText(screen)]) {
+    assert.match(text, /hall: it printed on one side only\./);
+    assert.doesNotMatch(text, /didn't get|[Rr]efunded/);
+  }
+});
+
+test("a job that waits for a busy printer, or that the printer holds, is not said to be at a stopped one", () => {
+  const busy = waitingScreen(undefined, ["printer-busy"]);
+  const held = {
+    ...waitingScreen(undefined, ["printer-holds-job"]),
+    state: "stopped",
+    mayStop: false,
+  } as Screen;
+  for (const draw of [screenText, twoLineText]) {
+    assert.match(draw(busy), /Waiting for the printer: it is busy\./);
+    assert.match(draw(held), /it holds the document until somebody acts at its panel/);
+    assert.doesNotMatch(draw(busy) + draw(held), /stopped/);
+  }
+});

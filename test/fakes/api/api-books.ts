@@ -255,6 +255,11 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     chargesOfJob: (job) =>
       world.rows.filter(isMoneyRow).filter((row) => row.kind === "charge" && row.job === job),
+    printEndsAt: (printer, since) =>
+      world.rows
+        .flatMap((row) => (row.kind === "job" || (row.kind === "attempt" && !row.refusal) ? row : []))
+        .filter((row) => row.printer === printer && row.at >= since)
+        .reverse(),
     jobByWatermark: (number) => jobRows().find(({ job }) => watermarkNumberOf(job) === number),
     jobsByNumber: (box, wanted) =>
       jobRows()

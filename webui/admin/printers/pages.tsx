@@ -13,7 +13,11 @@ export const printerPages: readonly ConsolePage[] = [
       { codes: ["price-missing"], label: "admin.fix.printer", at: (name) => `${printerUrl(name)}?tab=cost` },
       { codes: ["no-printer"], label: "admin.fix.add-printer", at: () => "/admin/printers?add=1" },
       { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerUrl },
-      { codes: ["printer-replaced", "printer-model"], label: "admin.fix.see-printer", at: printerUrl },
+      {
+        codes: ["printer-replaced", "printer-model", "printer-unusable", "printer-fails"],
+        label: "admin.fix.see-printer",
+        at: printerUrl,
+      },
       { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerUrl },
       {
         codes: ["printer-test-failed", "printer-test-unconfirmed"],

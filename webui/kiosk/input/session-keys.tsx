@@ -1,6 +1,7 @@
 // What the three keys say and do during a session. The green one only ever prints, at the price that it shows.
 import { IconChevronDown, IconChevronUp, IconPrinter } from "@tabler/icons-react";
 import { priceOrOfferedText, totalOrOfferedText } from "#words/money/offered-pages.ts";
+import { isPrinterWorking } from "#words/printing/progress.ts";
 import { KeyBadge, TouchButton } from "../controls.tsx";
 import frame from "../frame.module.css";
 import { KeyBar } from "../frame.tsx";
@@ -17,6 +18,9 @@ interface SessionKeysProps {
   readonly isChoosing: boolean;
   readonly setChoosing: (isChoosing: boolean) => void;
 }
+
+const hasPrinterStopped = (screen: SessionState): boolean =>
+  screen.state === "stopped" && !isPrinterWorking(screen.reasons);
 
 export function SessionKeys(props: SessionKeysProps) {
   const { screen, remedy } = props;
@@ -69,7 +73,7 @@ function PrinterKey({ screen, isChoosing, setChoosing }: SessionKeysProps) {
           <span>+ {others.map((other) => printerName(other)).join(", ")}</span>
         ) : (
           name !== undefined && (
-            <PrinterStatus name={name} state={screen.state === "stopped" ? "stopped" : undefined} />
+            <PrinterStatus name={name} state={hasPrinterStopped(screen) ? "stopped" : undefined} />
           )
         )}
       </span>
@@ -112,7 +116,7 @@ function describePrintKey(screen: SessionState, remedy: Remedy | undefined, word
   if (screen.state === "releasing")
     return { note: say(screen.stopping ? "kiosk.stopping" : "kiosk.print.running") };
   if (screen.state === "result") return { note: say("kiosk.result") };
-  return screen.state === "stopped" ? { note: say("kiosk.print.stopped") } : {};
+  return hasPrinterStopped(screen) ? { note: say("kiosk.print.stopped") } : {};
 }
 
 function describeOrder({ rows, count, impressions, total, missing }: Order, wording: JobWording): PrintKey {

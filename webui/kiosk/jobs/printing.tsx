@@ -59,6 +59,7 @@ export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
 export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, resumable, keeps } = screen;
+  const isWorking = isPrinterWorking(screen.reasons);
   const hasKeypad = useContext(HasKeypadContext);
   const priceAt = usePriceAtPrinter();
   const prices = new Map<string, string | undefined>(
@@ -83,7 +84,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
       <div className={tiles.beside} data-trouble>
         <PrinterPicture isJammed={screen.reasons.some((reason) => reason.includes("jam"))} />
         <div>
-          <Heading>{say(isPrinterWorking(screen.reasons) ? "kiosk.delayed" : "kiosk.stopped")}</Heading>
+          <Heading>{say(isWorking ? "kiosk.delayed" : "kiosk.stopped")}</Heading>
           <p className={parts.clamped} role="status">
             {say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}{" "}
             {impressions !== undefined &&
@@ -102,7 +103,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
               lead={<Mark isRound />}
               isChosen
               label={say("kiosk.finish.here")}
-              note={say("kiosk.finish.here.hint")}
+              note={!isWorking && say("kiosk.finish.here.hint")}
             />
             {further}
           </Tiles>

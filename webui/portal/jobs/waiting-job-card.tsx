@@ -76,7 +76,8 @@ export interface JobCardProps {
 
 export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardProps) {
   const { say } = useWords();
-  const [isEditing, setEditing] = useState(false);
+  const [isOpened, setEditing] = useState(false);
+  const isEditing = isOpened && job.held;
   const [showsMore, setShowsMore] = useState(false);
   useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;

@@ -1,4 +1,5 @@
 // Findings about printers, queues, copiers, the devices of terminals, and jobs.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
@@ -17,7 +18,7 @@ import { placeCharges } from "#words/place-usage.ts";
 import { lacksTrust } from "#words/printing/queue-trust.ts";
 import { standstillSentence } from "#words/printing/standstill.ts";
 import { supplyName } from "#words/printing/supplies.ts";
-import { wayRoundSentence } from "#words/printing/ways-round.ts";
+import { isSilence, remedySentence, wayRoundSentence } from "#words/printing/ways-round.ts";
 import { fill, type Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
@@ -113,6 +114,14 @@ export function* checkPrinters(core: Core, status: BoxStatus, language: Language
       yield { level: "needs", code: "printer-replaced", subject: printer.name, facts };
     // The printer belongs to another box, which reports its condition.
     else if (condition?.reasons.includes("printer-elsewhere")) continue;
+    else if (condition?.state === "unreachable" && !isSilence(condition.reasons))
+      yield {
+        level: "needs",
+        code: "printer-unusable",
+        subject: printer.name,
+        facts: { ...facts, reasons: standstillSentence(language, condition.reasons) },
+        remedy: remedySentence(language, condition.reasons),
+      };
     else if (condition?.state === "unreachable")
       yield { level: "needs", code: "printer-unreachable", subject: printer.name, facts };
     else if (condition?.state === "stopped") {

@@ -45,7 +45,9 @@ export const box = {
   "doctor.printer-model.remedy": "Check its prices, then accept it: quoin printer add {name} --uri {uri}",
   "doctor.printer-stopped": "{name} has stopped: {reasons}.",
   "doctor.printer-stopped.remedy": "Check the printer.",
-  "doctor.printer-never-asked": "{name} has never answered.",
+  "doctor.printer-unusable": "The box can't use {name}: {reasons}.",
+  "doctor.printer-fails": "The last prints at {name} failed: {reasons}.",
+  "doctor.printer-never-asked": "{name} hasn't reported what it can print.",
   "doctor.printer-never-asked.remedy": "Turn it on, then: quoin printer add {name} --uri {uri}",
   "doctor.printer-copies-unproven": "{name} may have printed one copy where several were charged.",
   "doctor.printer-copies-unproven.remedy":

@@ -49,7 +49,9 @@ export const box: Translation<typeof english> = {
   "doctor.printer-model.remedy": "Vérifiez ses prix, puis acceptez-la : quoin printer add {name} --uri {uri}",
   "doctor.printer-stopped": "{name} est arrêtée : {reasons}.",
   "doctor.printer-stopped.remedy": "Allez voir l'imprimante.",
-  "doctor.printer-never-asked": "{name} n'a jamais répondu.",
+  "doctor.printer-unusable": "Le boîtier ne peut pas utiliser {name} : {reasons}.",
+  "doctor.printer-fails": "Les dernières impressions à {name} ont échoué : {reasons}.",
+  "doctor.printer-never-asked": "{name} n'a pas indiqué ce qu'elle sait imprimer.",
   "doctor.printer-never-asked.remedy": "Allumez-la, puis : quoin printer add {name} --uri {uri}",
   "doctor.printer-copies-unproven":
     "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",

@@ -221,6 +221,12 @@ export const printerLabel = (
   language: Language,
   { state, reasons }: Pick<PrinterView, "reasons"> & { readonly state: string },
 ): string =>
-  [translateKeyword(language, `printer.${state}`, state), reasonsSentence(language, reasons)]
+  [
+    translateKeyword(language, `printer.${state}`, state),
+    reasonsSentence(
+      language,
+      state === "unreachable" && reasons.length === 0 ? ["printer-unreachable"] : reasons,
+    ),
+  ]
     .filter((part) => part !== "")
     .join(", ");

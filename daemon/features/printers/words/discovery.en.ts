@@ -4,7 +4,6 @@ export const discovery = {
   "discovery.silent": "No answer at this address. Check that the printer is on.",
   "discovery.silent-port":
     "Port 9100 is open, but nothing there says what it is. If it is your printer, type {uri}",
-  "discovery.no-printer": "No IPP printer at this address ({why}). Turn on IPP in its settings.",
   "discovery.title": "Printers on this network",
   "discovery.looking": "Looking for printers…",
   "discovery.repeats": "This list updates automatically.",

@@ -6,7 +6,6 @@ export const discovery: Translation<typeof english> = {
   "discovery.silent": "Pas de réponse à cette adresse. Vérifiez que l'imprimante est allumée.",
   "discovery.silent-port":
     "Le port 9100 est ouvert, mais rien ne s'y présente. Si c'est votre imprimante, tapez {uri}",
-  "discovery.no-printer": "Pas d'imprimante IPP à cette adresse ({why}). Activez IPP dans ses réglages.",
   "discovery.title": "Imprimantes de ce réseau",
   "discovery.looking": "Recherche d'imprimantes…",
   "discovery.repeats": "Cette liste se met à jour automatiquement.",

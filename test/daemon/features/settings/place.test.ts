@@ -88,7 +88,14 @@ test("probing an address that is not a printer describes what answered", async (
   probeWith(["printer-unreachable", "printer-unreachable"]);
   assert.match(await probe(), /^No answer at this address/);
   probeWith(["printer-unreachable", "printer-refuses"]);
-  assert.match(await probe(), /^No IPP printer at this address.*it refuses the job/);
+  assert.match(
+    await probe(),
+    /^The box can't use this printer yet: it refuses the job\. Try another address/,
+  );
+  probeWith(["printer-not-there", "printer-tls-failed"]);
+  assert.match(await probe(), /the secure connection to it failed/);
+  probeWith(["printer-unreachable", "printer-not-there"]);
+  assert.match(await probe(), /no printer at this address\. Try another address/);
   const needsDriver = refuse("bad-input", { field: "uri", detail: "needs-driver" });
   Object.assign(it.box.deps, { printers: { ...it.box.deps.printers, refuses: () => needsDriver } });
   probeWith(["printer-needs-driver"]);

@@ -1,4 +1,5 @@
 // The drawing of a printer with what to do about each fault. A letter ties each step to its place in the drawing.
+
 import { Text } from "@mantine/core";
 import { Allowed } from "#admin/parts/permissions.tsx";
 import { printerUrl } from "#admin/parts/urls.ts";
@@ -6,6 +7,7 @@ import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { trayName } from "#words/printing/paper-levels.ts";
+import { isSilence, remedySentence } from "#words/printing/ways-round.ts";
 import { type DrawingMark, isTrayEmpty, PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
 import { describeStopReasons } from "./printer-state.tsx";
@@ -57,7 +59,11 @@ export function PrinterRemedies({
 }) {
   const words = useWords();
   const { say } = words;
-  const isReplaced = printer.reasons.includes("printer-replaced");
+  const offlineRemedy = printer.reasons.includes("printer-replaced")
+    ? say("printer.remedy.replaced")
+    : isSilence(printer.reasons)
+      ? say("printer.remedy.offline")
+      : remedySentence(words.language, printer.reasons);
   const remedies = listRemedies(words, printer, waiting);
   return (
     <div className={classes.stage}>
@@ -66,7 +72,7 @@ export function PrinterRemedies({
         <div key={letter} className={classes.remedy} data-letter={letter} data-urgent={isUrgent}>
           <div>
             <Text fz={14} fw={600}>
-              {say(cause === "offline" && isReplaced ? "printer.remedy.replaced" : `printer.remedy.${cause}`)}
+              {cause === "offline" ? offlineRemedy : say(`printer.remedy.${cause}`)}
             </Text>
             <Text fz={13} c="dimmed">
               {detail}

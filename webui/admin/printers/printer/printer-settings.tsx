@@ -1,4 +1,5 @@
 // Shows the settings of a printer as text. The operator opens one at a time to edit it.
+
 import { Button, Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
@@ -15,6 +16,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { formatNames, nameFormat } from "#words/printing/format-names.ts";
+import { troubleSentence } from "#words/printing/ways-round.ts";
 import { PrinterSearch } from "../find-printer.tsx";
 import { OpenPorts } from "../open-ports.tsx";
 import {
@@ -208,15 +210,18 @@ interface AddressProps {
 
 /** A printer that does not answer may have a new address from DHCP, so a search of the network is offered. */
 function AddressFields({ printer, uri, change }: AddressProps) {
-  const { say } = useWords();
+  const { say, language } = useWords();
+  const [trouble] = printer.reasons;
   const isLost = printer.state === "unreachable" && /^(?:ipps?|socket|lpd):/.test(printer.uri);
   return (
     <>
       {isLost && (
         <Text>
-          {say(
-            printer.reasons.includes("printer-replaced") ? "admin.printer.displaced" : "admin.printer.lost",
-          )}
+          {trouble === undefined
+            ? say("admin.printer.lost")
+            : trouble === "printer-replaced"
+              ? say("admin.printer.displaced")
+              : troubleSentence(language, trouble)}
         </Text>
       )}
       {isLost && <PrinterSearch chosen={uri} choose={(found) => change(found.uri)} />}
