@@ -21,6 +21,7 @@ import { openTrust } from "./printers/drivers/ipp/certificate-pinning.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { PageCounts } from "./printers/hourly-counter-log.ts";
 import { withPassingTroubleWaitedOut } from "./printers/passing-trouble.ts";
+import { type WatchPrint, withPrintWatcher } from "./printers/print-watcher.ts";
 import { PrinterMonitor, type PrinterMonitorDeps } from "./printers/printer-monitor.ts";
 import { deriveSnmpUser } from "./printers/snmp/user.ts";
 import type { PrintingParts } from "./printing-parts.ts";
@@ -33,6 +34,7 @@ interface PrinterServices {
   readonly monitor: PrinterMonitor;
   readonly conversion: Conversion;
   readonly delivery: Delivery;
+  readonly watchPrints: (watch: WatchPrint) => void;
 }
 
 /** Starts the parts that talk to printers: monitoring, page counts, conversion and delivery. */
@@ -48,8 +50,17 @@ export async function startPrinters(parts: PrintingParts, spool: Spool): Promise
     random,
   });
   shutdown.add("conversion", () => conversion.close());
-  const delivery = buildDelivery(monitor, spool, pages, conversion, parts);
-  return { ...simulated, pages, guard, monitor, conversion, delivery };
+  let watchPrint: WatchPrint | undefined;
+  const delivery = buildDelivery(monitor, spool, pages, conversion, parts, (...of) => watchPrint?.(...of));
+  return {
+    ...simulated,
+    pages,
+    guard,
+    monitor,
+    conversion,
+    delivery,
+    watchPrints: (watch) => (watchPrint = watch),
+  };
 }
 
 async function createMonitor(
@@ -102,6 +113,7 @@ function buildDelivery(
   pages: PageCounts,
   conversion: Conversion,
   parts: PrintingParts,
+  watchPrint: WatchPrint,
 ): Delivery {
   const { accounting, config, clock, log } = parts;
   // Records pages that the box prints for itself, such as cover sheets, because they are not part of any job
@@ -123,16 +135,18 @@ function buildDelivery(
       habits: monitor.habits.at(printer, monitor.addressOf(printer)),
       format: readPrinter(printer)?.format,
     });
+  const withWaiting = (name: PrinterName, uri: string): PrinterDevice =>
+    withPassingTroubleWaitedOut(monitor.deviceFor(name, uri), {
+      clock,
+      silentSince: () => monitor.silentSince(name),
+    });
   const delivery = createDelivery({
     clock,
     log: log.child("delivery"),
     addressOf: (printer) => monitor.addressOf(printer),
     deviceFor: (name, uri = monitor.addressOf(name)) =>
       withCopyRounds(
-        withPassingTroubleWaitedOut(monitor.deviceFor(name, uri), {
-          clock,
-          silentSince: () => monitor.silentSince(name),
-        }),
+        withPrintWatcher(withWaiting(name, uri), name, watchPrint),
         () => readPrinter(name),
         monitor.habits.at(name, uri),
       ),

@@ -38,6 +38,7 @@ import { PendingJobDeletions } from "./jobs/undoable-deletion.ts";
 import { refuseWithoutCode } from "./printers/accounting-codes.ts";
 import type { SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import type { PageCounts } from "./printers/hourly-counter-log.ts";
+import type { WatchPrint } from "./printers/print-watcher.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
 import type { PrintingParts } from "./printing-parts.ts";
 import { startUpkeep } from "./printing-timers.ts";
@@ -55,6 +56,8 @@ export interface Printing extends UnreadableDocuments {
   /** Checks which addresses printers may have. It gets this box's own ports once the box is listening. */
   readonly guard: Guard;
   readonly delivery: Delivery;
+  /** Names who follows the exchange of every print from now on. */
+  readonly watchPrints: (watch: WatchPrint) => void;
   readonly pages: PageCounts;
   /** Document formats that this box can inspect, and print directly or convert for its printers. */
   readonly reads: readonly DocumentFormat[];

@@ -8,7 +8,7 @@ import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { freePort } from "#test/fakes/free-port.ts";
 import type { PlayedPrinter } from "./exercise.ts";
 
-function describeAttribute({ name, values }: Attribute): string {
+export function describeAttribute({ name, values }: Attribute): string {
   const texts = values.map(({ value }) => {
     if (Array.isArray(value)) return `{${value.map(describeAttribute).join(" ")}}`;
     return typeof value === "object" ? Object.values(value).join("/") : value;

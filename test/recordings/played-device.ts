@@ -34,8 +34,11 @@ function toValue([tag, value]: RecordedValue): Value {
 }
 
 /** Throws if a file holds a value that no box writes, and that the fakes could not send. */
-export function checkPlayable({ ipp, snmp = {}, trials, printer }: Recording): void {
-  for (const attributes of ipp ? [ipp.attributes, ...Object.values(ipp.byFormat)] : [])
+export function checkPlayable({ ipp, snmp = {}, trials, printer, failedPrints = [] }: Recording): void {
+  const exchanged = failedPrints
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ answer }) => answer?.groups.map(({ attributes }) => attributes) ?? []);
+  for (const attributes of [ipp?.attributes ?? {}, ...Object.values(ipp?.byFormat ?? {}), ...exchanged])
     decode(
       encode({
         version: [2, 0],

@@ -6,6 +6,7 @@ import { errorMessage } from "#domain/error-message.ts";
 import { type Recording, recordingFile } from "#features/recordings/file-format.ts";
 import { toPrintableLine } from "#printing/printers/drivers/printer-text.ts";
 import { exercise, startBoxFor } from "./exercise.ts";
+import { replayFailedPrints } from "./failed-prints.ts";
 import { checkPlayable, playDevice } from "./played-device.ts";
 
 /** Each `NAME.json` here is a test, and `NAME.txt` is what its replay has to print. */
@@ -48,6 +49,7 @@ function* listNotes({ unanswered, printer, ipp, trials }: Recording): Generator<
 
 export async function* replay(recording: Recording): AsyncGenerator<string> {
   for (const note of listNotes(recording)) yield `note   ${toPrintableLine(note)}`;
+  yield* replayFailedPrints(recording);
   await using stack = new AsyncDisposableStack();
   const device = await playDevice(recording, stack);
   yield* exercise(await startBoxFor(device, stack), device);

@@ -17,7 +17,7 @@ import { walkDevice } from "./snmp-walk.ts";
 import { TextFilter } from "./text-filter.ts";
 
 export interface AskingParts extends StartupCore, Pick<StartedScans, "openScanner"> {
-  readonly printing: Pick<Printing, "delivery" | "monitor">;
+  readonly printing: Pick<Printing, "delivery" | "monitor" | "watchPrints">;
 }
 
 /** Less than the minute after which a reverse proxy usually gives up. */

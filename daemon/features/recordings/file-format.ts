@@ -3,6 +3,7 @@ import { z } from "zod";
 import { copierInterfaces } from "#domain/printers/copier.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import type { Resolution } from "#ipp-protocol/message.ts";
+import { lineEvents } from "#printing/printers/print-watcher.ts";
 import { loggedTrial } from "./trial-log.ts";
 
 const ippScalar = z.union([
@@ -48,6 +49,68 @@ export const deviceAnswers = z.object({
 export type DeviceAnswers = z.output<typeof deviceAnswers>;
 
 const flag = z.boolean().optional();
+const count = z.int().optional();
+const word = z.string().optional();
+const words = z.array(z.string()).readonly().optional();
+
+const ippMessage = z.object({
+  version: z.tuple([z.int(), z.int()]).readonly(),
+  code: z.int(),
+  groups: z.array(z.object({ tag: z.int(), attributes: ippAttributes })),
+});
+export type RecordedMessage = z.output<typeof ippMessage>;
+
+/** An IPP request with its outcome, or an event on a line. Times are in ms since the print began. */
+const step = z.object({
+  at: z.int(),
+  /** How often the same happened in a row, and when for the last time. */
+  times: count,
+  until: count,
+  request: ippMessage.optional(),
+  tookMs: count,
+  answer: ippMessage.optional(),
+  httpStatus: count,
+  unanswered: word,
+  /** The connection's number. */
+  line: count,
+  event: z.enum(lineEvents).optional(),
+  sent: words,
+  bytes: count,
+  received: words,
+  ack: count,
+});
+export type Step = z.output<typeof step>;
+
+export const failedPrint = z.object({
+  at: z.int(),
+  /** `final` is absent if the driver threw, so that no page was made. */
+  end: z.object({ final: word, trouble: word, reasons: words, impressions: count, sheets: count }),
+  /** When a person or the box asked the driver to stop. */
+  stoppedAt: count,
+  /** As they were when the print began. */
+  printer: z.object({ habits: words, format: word, hasLogin: flag }),
+  order: z.object({
+    format: z.string(),
+    bytes: z.int(),
+    /** Whether the title and the user's name were short, and of ASCII letters and digits. */
+    hasPlainNames: z.boolean(),
+    ticket: z.object({
+      copies: z.int(),
+      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
+      color: z.enum(["auto", "monochrome", "color"]),
+      numberUp: z.int(),
+      media: word,
+      tray: word,
+      paperType: word,
+      outputBin: word,
+    }),
+    expected: z.object({ impressions: z.int(), copies: z.int(), duplex: z.boolean() }),
+    original: z.object({ raw: flag, gray: flag, locked: flag }).optional(),
+  }),
+  leftOut: z.record(z.string(), z.int()),
+  steps: z.array(step),
+});
+export type FailedPrint = z.output<typeof failedPrint>;
 
 export const recordingFile = z.object({
   quoinRecording: z.literal(1),
@@ -58,6 +121,8 @@ export const recordingFile = z.object({
       protocol: z.string(),
       /** What the printer's address states of its language, colour and sides. */
       options: z.string(),
+      habits: words,
+      format: word,
       /** What its calibration found. */
       counting: z
         .union([
@@ -78,6 +143,7 @@ export const recordingFile = z.object({
     .optional(),
   ...deviceAnswers.shape,
   trials: z.array(loggedTrial.omit({ at: true })),
+  failedPrints: z.array(failedPrint.omit({ at: true })).optional(),
 });
 export type Recording = z.output<typeof recordingFile>;
 

@@ -43,13 +43,17 @@ const protocols = [
   ["escl", "eSCL"],
 ] as const;
 
-function* listNotices(answers: DeviceAnswers, language: Language): Generator<string> {
+function* listNotices(
+  answers: Pick<Recording, keyof DeviceAnswers | "failedPrints">,
+  language: Language,
+): Generator<string> {
   const asked = protocols.filter(([key]) => answers.unanswered[key] !== "not-set-up");
   const silent = asked.filter(([key]) => !answers[key]).map(([, name]) => name);
   if (asked.length === 0) yield say(language, "recording.not-asked");
   else if (silent.length === asked.length) yield say(language, "recording.silent");
   else if (silent.length > 0) yield say(language, "recording.partly-silent", { names: silent.join(", ") });
   yield say(language, "recording.kept");
+  if (answers.failedPrints) yield say(language, "recording.failed-prints");
   yield say(language, "recording.legend");
 }
 
@@ -60,6 +64,8 @@ function describePrinter(printer: Printer): Recording["printer"] {
   return {
     protocol: protocolOf(printer.uri),
     options: String(new URLSearchParams(options)),
+    habits: printer.habits,
+    format: printer.format,
     counting: countingOf(printer),
   };
 }

@@ -1,6 +1,7 @@
 // Recordings: what a printer, copier or scanner answers, in a file that names nobody and that a test can replay.
 
 import type { StartupCore } from "#core.ts";
+import { FailedPrintLog } from "./failed-print-log.ts";
 import { type RecorderParts, recordMachine, serveOtherBoxes } from "./recorder.ts";
 import type { RecordingsService } from "./service.ts";
 import { TrialLog } from "./trial-log.ts";
@@ -14,8 +15,18 @@ export function openTrialLog(core: StartupCore): TrialLog {
   return trialLog;
 }
 
-export function start(core: StartupCore, needs: Omit<RecorderParts, keyof StartupCore>): RecordingsService {
-  const parts = { ...core, ...needs };
+export function start(
+  core: StartupCore,
+  needs: Omit<RecorderParts, keyof StartupCore | "failedPrints">,
+): RecordingsService {
+  const failedPrints = new FailedPrintLog(core);
+  core.shutdown.add("failed prints", () => failedPrints.close());
+  const { monitor, watchPrints } = needs.printing;
+  watchPrints((name, order, signal) => {
+    const printer = core.accounting.query({ name: "printer", printer: name });
+    return printer && failedPrints.watch({ ...printer, habits: monitor.habits.of(name) }, order, signal);
+  });
+  const parts = { ...core, ...needs, failedPrints };
   serveOtherBoxes(parts);
   return { recordMachine: (machine, signal) => recordMachine(parts, machine, signal) };
 }

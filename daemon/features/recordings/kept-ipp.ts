@@ -16,7 +16,10 @@ const fixedAttributes =
   (jpeg|pdf|job)-(k-octets|[xy]-dimension)-supported document-format-varying-attributes pages-per-minute(-color)?
   printer-(state|state-reasons|is-accepting-jobs|kind) marker-(types|levels|low-levels|high-levels)
   printer-(impressions|media-sheets|pages)-completed(-col)? (monochrome|full-color|highlight-color|blank)(-two-sided)?
-  media-(top|bottom|left|right)-margin(-supported)? [xy]-dimension`);
+  media-(top|bottom|left|right)-margin(-supported)? [xy]-dimension
+  job-(id|state|state-reasons|impressions-completed|media-sheets-completed) document-format last-document limit
+  which-jobs requested-attributes copies sides print-(color-mode|quality|scaling) output-mode number-up pages
+  page-ranges overrides finishings orientation-requested multiple-document-handling ipp-attribute-fidelity`);
 
 /** Attributes in which a site may have named a paper, a tray or a bin, or a cartridge tells its serial number. */
 const wordedAttributes =
@@ -64,11 +67,20 @@ function keepValue(name: string, whole: Value, filter: TextFilter): RecordedValu
   return [tag, "length" in value ? keepIppAttributes(value, filter) : value];
 }
 
-function keepText(name: string, text: string, isKeyword: boolean, filter: TextFilter): string | undefined {
+export function keepText(
+  name: string,
+  text: string,
+  isKeyword: boolean,
+  filter: TextFilter,
+): string | undefined {
   const place = `ipp ${name}`;
   const keepWords = (words: string): string => filter.keepWords(place, words);
   if (name === "printer-make-and-model") return filter.keepModel(place, text);
   if (name === "cups-version") return /^(?:cups-version|\d\.\d+)/.exec(text)?.[0] ?? keepWords(text);
+  if (name === "printer-device-id") {
+    const languages = /(?:^|;) *(?:CMD|COMMAND SET):([^;]*)/i.exec(text)?.[1];
+    return languages && `CMD:${languages.split(",", 16).map(keepWords)};`;
+  }
   if (name === "marker-colors" && /^(?:#[\da-f]{6})+$/i.test(text)) return text;
   if (fieldLists.test(name)) return keepFields(place, text, filter);
   if (fixedAttributes.test(name)) return isKeyword && /^[\w./+-]{1,100}$/.test(text) ? text : keepWords(text);

@@ -1,23 +1,26 @@
-// Records a machine at the box that reaches it, and gathers its trials from the boxes at which they were made.
+// Records a machine at the box that reaches it, and gathers its trials and failed prints from all boxes.
 import { z } from "zod";
 import type { ClusterAccess } from "#boxes/engine.ts";
 import { readJson } from "#boxes/voters/voter-calls.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
+import { isContradicted } from "#domain/printers/calibration-record.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { owningBoxOf } from "#printing/printers/drivers/registry.ts";
 import { type AskingParts, askDevice, askTimeoutMs } from "./ask-device.ts";
-import { type DeviceAnswers, deviceAnswers, type Recording } from "./file-format.ts";
+import type { FailedPrintLog } from "./failed-print-log.ts";
+import { type DeviceAnswers, deviceAnswers, failedPrint, type Recording } from "./file-format.ts";
 import { findNamed, type Machine, type MachineNames, machineNames } from "./machine.ts";
 import { loggedTrial, type TrialLog } from "./trial-log.ts";
 
 export interface RecorderParts extends AskingParts {
   readonly trialLog: Pick<TrialLog, "list">;
+  readonly failedPrints: Pick<FailedPrintLog, "list">;
   readonly clustered: ClusterAccess | undefined;
 }
 
 /** Whether a box reaches a machine, as far as it knows without asking it. */
 const survey = z.object({ reaches: z.boolean() });
-const keptTrials = z.object({ trials: z.array(loggedTrial) });
+const keptTrials = z.object({ trials: z.array(loggedTrial), failedPrints: z.array(failedPrint).optional() });
 
 const peerTimeoutMs = 5_000;
 
@@ -31,7 +34,7 @@ export async function recordMachine(
   parts: RecorderParts,
   machine: Machine,
   signal: AbortSignal,
-): Promise<(DeviceAnswers & Pick<Recording, "trials">) | Refusal> {
+): Promise<(DeviceAnswers & Pick<Recording, "trials" | "failedPrints">) | Refusal> {
   const others = parts.accounting
     .query({ name: "boxes" })
     .filter(({ id, removed, awaited }) => id !== parts.box && !removed && !awaited);
@@ -55,7 +58,8 @@ export async function recordMachine(
   const trials = [...new Map(oldestFirst.map((trial) => [trial.part, trial])).values()];
   if (kept.includes(undefined)) answers.unanswered["trials"] = "box-silent";
   else if (trials.length === 0) answers.unanswered["trials"] = "none-kept";
-  return { ...answers, trials };
+  const failedPrints = kept.flatMap((each) => each?.failedPrints ?? []).sort((a, b) => a.at - b.at);
+  return { ...answers, trials, ...(failedPrints.length > 0 && { failedPrints }) };
 }
 
 async function askThrough(
@@ -86,12 +90,16 @@ function surveyMachine(
 }
 
 async function listTrials(
-  { trialLog }: RecorderParts,
+  { trialLog, failedPrints }: RecorderParts,
   { printer, copier }: Machine,
 ): Promise<z.output<typeof keptTrials>> {
   const addresses = [printer?.uri, copier?.address].filter((address) => address !== undefined);
-  const trials = await Promise.all(addresses.map((address) => trialLog.list(address)));
-  return { trials: trials.flat() };
+  const trials = (await Promise.all(addresses.map((address) => trialLog.list(address)))).flat();
+  // Test pages that the printer completed have failed if a person missed them, or their count made no sense.
+  const hasFailedTest =
+    isContradicted(printer?.calibration) ||
+    trials.some(({ failure }) => failure === "ambiguous" || failure === "counts-in-no-known-way");
+  return { trials, failedPrints: printer && (await failedPrints.list(printer.uri, hasFailedTest)) };
 }
 
 /** The asking box has checked the operator's rights. Only a voter is believed about that. */

@@ -31,11 +31,18 @@ export class TextFilter {
   /** How many values were dropped or had words hidden, by their place. */
   readonly leftOut = new Map<string, number>();
   readonly #aliases = new Map<string, string>();
+  /** The texts in which words were hidden, with what is left of each. */
+  readonly masked = new Map<string, string>();
   readonly #serials: readonly string[];
 
   /** A short serial number can look like the number of a model, so the known ones are named. */
   constructor(serials: readonly (string | undefined)[] = []) {
     this.#serials = serials.flatMap((serial) => serial?.trim().toLowerCase() || []);
+  }
+
+  /** How many words, texts and places it remembers. */
+  get size(): number {
+    return this.#aliases.size + this.masked.size + this.leftOut.size;
   }
 
   drop(place: string, count = 1): undefined {
@@ -53,7 +60,9 @@ export class TextFilter {
     const kept = text.replace(wordPattern, (word) =>
       isKnown(word) && (keepsNumbers || !/\d/.test(word)) ? word : this.#aliasOf(word),
     );
-    if (kept !== whole) this.drop(place);
+    if (kept === whole) return kept;
+    this.drop(place);
+    this.masked.set(text, kept);
     return kept;
   }
 

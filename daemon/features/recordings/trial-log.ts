@@ -34,6 +34,9 @@ interface TrialLogParts extends AccessParts {
   readonly log: Log;
 }
 
+export const hashAddress = (address: string): string =>
+  createHash("sha256").update(address).digest("hex").slice(0, 16);
+
 const walkTimeoutMs = 15_000;
 const headStartMs = 1_000;
 
@@ -95,8 +98,7 @@ export class TrialLog implements TrialWatcher {
   }
 
   #pathOf(address: string, part: LoggedTrial["part"]): string {
-    const device = createHash("sha256").update(address).digest("hex").slice(0, 16);
-    return join(this.#parts.data, "device-trials", `${device}-${part}.json`);
+    return join(this.#parts.data, "device-trials", `${hashAddress(address)}-${part}.json`);
   }
 }
 

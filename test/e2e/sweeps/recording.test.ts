@@ -124,6 +124,12 @@ test("a voter records a printer and a scanner at the box that has them, and an o
     trials.map(({ part, counted }) => [part, counted]),
     [["calibration", 6]],
   );
+  const unseen = { params: { printer: "hall" }, body: { answers: { cameOut: false } } };
+  await assert.rejects(observer.client.call("POST /api/v1/printers/{printer}/calibration", unseen));
+  await until(
+    async () => parseRecording(await record(voter, "printer", "hall")).failedPrints,
+    "the voter gathers the observer's failed print",
+  );
   await assert.rejects(record(observer, "printer", "office"), /box-observes/);
   await using scanner = await startEsclScanner(scannedPage);
   await voter.client.call("PUT /api/v1/scanning/scanners/{scanner}", {

@@ -5,6 +5,7 @@ import { type IppCallOptions, sendIppRequest } from "#ipp-protocol/client.ts";
 import { isSuccess, operations, statuses } from "#ipp-protocol/codes.ts";
 import { type Credentials, HttpLogin } from "#ipp-protocol/http-login.ts";
 import type { Message } from "#ipp-protocol/message.ts";
+import { findWatchedPrint } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault, printerFault } from "#runtime/faults.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
@@ -68,8 +69,21 @@ export class IppPrinterClient {
     throw new PrinterRefusal(response.code, message.code);
   }
 
-  #call(message: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
-    return sendIppRequest(this.uri, message, { ...this.#line, signal, ...options });
+  async #call(request: Message, signal: AbortSignal, options: CallOptions = {}): Promise<Message> {
+    const watched = findWatchedPrint();
+    const sent = { request, askedAt: this.clock.monotonic(), bytes: options.document && 0 };
+    const taken = (bytes: number): void => {
+      sent.bytes = bytes;
+      options.taken?.(bytes);
+    };
+    try {
+      const answer = await sendIppRequest(this.uri, request, { ...this.#line, signal, ...options, taken });
+      watched?.note({ ...sent, answer });
+      return answer;
+    } catch (error) {
+      watched?.note({ ...sent, error, isGivenUp: signal.aborted });
+      throw error;
+    }
   }
 
   #negotiate(request: Message, signal: AbortSignal): Promise<Message> {

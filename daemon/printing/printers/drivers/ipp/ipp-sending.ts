@@ -143,6 +143,11 @@ function withNames(order: PrintOrder, manner: Manner): PrintOrder {
   return { ...order, user, title: toPlainAscii(order.title).slice(0, 45) };
 }
 
+export function hasPlainNames(order: PrintOrder): boolean {
+  const { user, title } = withNames(order, ["plain-names"]);
+  return user === order.user && title === order.title;
+}
+
 const refusalsOfNames: readonly number[] = [
   statuses.badRequest,
   statuses.internalError,
@@ -170,7 +175,6 @@ function chooseNextManner(error: unknown, manner: Manner, order: PrintOrder): Ma
       : operation === operations.createJob && isRefusedWith(error, statuses.operationNotSupported);
   if (lacksTwoSteps) return [...manner, "no-send-document"];
   if (operation === operations.sendDocument) return undefined;
-  const [now, plain] = [withNames(order, manner), withNames(order, ["plain-names"])];
-  const hasOtherNames = now.user !== plain.user || now.title !== plain.title;
+  const hasOtherNames = !manner.includes("plain-names") && !hasPlainNames(withNames(order, manner));
   return hasOtherNames && refusalsOfNames.includes(status) ? [...manner, "plain-names"] : undefined;
 }

@@ -1,6 +1,7 @@
 // One connection to an LPD print server (RFC 1179). The server acknowledges each message with one byte, where
 // 0 means success.
 import type { Socket } from "node:net";
+import { watchLine } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { createUnreachableFault, isFault, printerFault } from "#runtime/faults.ts";
 import { openSocket, type PrinterAddress } from "../raw/raw-connection.ts";
@@ -14,6 +15,7 @@ export class LpdClient {
   readonly #socket: Socket;
   readonly #clock: Clock;
   readonly #chunks: AsyncIterator<Buffer>;
+  readonly #note = watchLine();
   #rest: Buffer = Buffer.alloc(0);
   /** When the network last accepted a byte (monotonic ms). */
   takenAt: number;
@@ -53,6 +55,7 @@ export class LpdClient {
       );
     });
     this.takenAt = this.#clock.monotonic();
+    if (typeof bytes !== "string") this.#note({ sent: bytes.length });
   }
 
   /**
@@ -62,6 +65,7 @@ export class LpdClient {
   async expectAck(): Promise<void> {
     const ack = this.#rest[0] ?? (await this.#next())?.[0];
     this.#rest = this.#rest.subarray(1);
+    this.#note(ack === undefined ? { event: "ended" } : { received: ack });
     if (ack === undefined)
       throw createUnreachableFault("the print server closed the connection without an answer");
     if (ack !== 0) throw printerFault(`the print server refused (${ack})`, "later", "printer-refuses");
@@ -81,6 +85,7 @@ export class LpdClient {
       this.#rest = done ? Buffer.alloc(0) : (value as Buffer);
       return done ? undefined : (value as Buffer);
     } catch (error) {
+      this.#note({ event: "broken" });
       throw createUnreachableFault("the connection to the print server broke", error);
     }
   }

@@ -3,6 +3,7 @@
 import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { defined } from "#domain/defined.ts";
+import { findWatchedPrint, watchLine } from "#printing/printers/print-watcher.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { createUnreachableFault, type Fault, printerFault } from "#runtime/faults.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
@@ -53,6 +54,7 @@ export async function openSocket(
     return socket;
   } catch (error) {
     socket.on("error", () => undefined).destroy();
+    findWatchedPrint()?.note({ event: "unreachable" });
     throw createUnreachableFault(`no connection to port ${port}`, error);
   }
 }
@@ -69,6 +71,7 @@ export class RawConnection {
   readonly #socket: PrinterStream;
   readonly #clock: Clock;
   readonly #reader = new PjlReader();
+  readonly #note = watchLine();
   #messages: PjlMessage[] = [];
   #receivedBytes = 0;
   #wake: () => void = () => undefined;
@@ -102,12 +105,18 @@ export class RawConnection {
       this.#socket.pause();
       this.#onClosed("broken");
     }
-    this.#messages.push(...this.#reader.read(bytes));
+    const messages = this.#reader.read(bytes);
+    this.#messages.push(...messages);
+    for (const received of messages) this.#note({ received });
+    if (messages.length === 0) this.#note({ event: "noise" });
     this.#wake();
   }
 
   #onClosed(state: "ended" | "broken"): void {
-    if (this.state === "open") this.state = state;
+    if (this.state === "open") {
+      this.state = state;
+      this.#note({ event: state });
+    }
     this.#wake();
   }
 
@@ -119,6 +128,7 @@ export class RawConnection {
       );
     });
     this.takenAt = this.#clock.monotonic();
+    this.#note({ sent: typeof bytes === "string" ? bytes : bytes.length });
   }
 
   /**
@@ -153,6 +163,7 @@ export class RawConnection {
   /** Tells the printer that nothing more will come, and goes on listening. */
   halfClose(): void {
     this.stateAtHalfClose ??= this.state;
+    this.#note({ event: "finished" });
     this.#socket.end();
   }
 
@@ -170,6 +181,7 @@ export class RawConnection {
    * arriving.
    */
   drop(): void {
+    this.#note({ event: "dropped" });
     this.#socket.resetAndDestroy();
   }
 }
