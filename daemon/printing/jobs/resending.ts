@@ -47,7 +47,9 @@ export function withResending(deps: ResendingDeps, deliver: Deliver): Deliver {
         ...controls,
         sending,
       }).catch(keepFault);
-      const isRejected = isRejection(outcome);
+      // A printer that has made pages of a document reads its format.
+      const hasPages = !(outcome instanceof Fault) && Boolean(outcome.impressions || outcome.sheets);
+      const isRejected = isRejection(outcome) && !hasPages;
       if (isRejected) rejected.push(rejecting);
       const known = [...habits.of(printer), ...rejected];
       const isWithoutPage =
