@@ -33,16 +33,21 @@ export async function recallRawJob(
   const before = Number(/^counter:(\d{1,9})$/.exec(handle)?.[1]);
   if (Number.isNaN(before)) return { source: "quote", final: "unknown", sent: true };
   const job = new RawJob(port, jobTokenOf(reference), watcher.progress);
-  job.report = { ...job.report, before };
-  // A newer job, sent after the restart, began at this counter value. The job being recovered must have ended
-  // there.
-  if (port.firstCount !== undefined && port.firstCount >= before)
-    return buildPjlEvidence({ ...job.report, counter: port.firstCount }, "unknown", true);
+  const unwatched = { ...job.report, before };
+  job.report = unwatched;
+  // The pages after the start of a newer job are not this one's. That job may also begin while this one is watched.
+  const countUpToNewerJob = (): Evidence | undefined =>
+    port.firstCount !== undefined && port.firstCount >= before
+      ? buildPjlEvidence({ ...unwatched, counter: port.firstCount }, "unknown", true)
+      : undefined;
+  const overtaken = countUpToNewerJob();
+  if (overtaken) return overtaken;
   try {
     if (!(await job.resume(watcher.signal)))
       throw createUnreachableFault("the printer does not tell its count");
     const final = (await job.watch(watcher.signal, lostAfterMs)) ?? "unknown";
-    return buildPjlEvidence(job.report, job.report.end || final === "aborted" ? final : "unknown", true);
+    if (job.report.end) return buildPjlEvidence(job.report, final, true);
+    return countUpToNewerJob() ?? buildPjlEvidence(job.report, final === "aborted" ? final : "unknown", true);
   } finally {
     job.close();
   }
