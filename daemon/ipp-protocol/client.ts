@@ -203,6 +203,8 @@ async function exchange(
   next: NextChunk | undefined,
 ): Promise<ExchangeResult> {
   const cleanups: (() => void)[] = [];
+  // An exchange that has ended must not take the start of the document from the one that follows it.
+  const nextWhileOpen = next && (() => (socket.destroyed ? Promise.reject(new LineDropped()) : next()));
   try {
     return await new Promise<ExchangeResult>((resolve, reject) => {
       const fail = (error: unknown): void => reject(describeBrokenCall(error));
@@ -229,7 +231,7 @@ async function exchange(
       if (next === undefined) startResponseTimeout();
       let sending: Promise<void> | undefined;
       const send = (): void => {
-        sending ??= sendBody(request, head, next, options.taken).then(() =>
+        sending ??= sendBody(request, head, nextWhileOpen, options.taken).then(() =>
           next === undefined ? undefined : startResponseTimeout(),
         );
         sending.catch(fail);
