@@ -55,40 +55,56 @@ const busySteadyMs = 30_000;
 /** A counter that keeps changing without rising is given up after this long. */
 const lagLimitMs = 15_000;
 
-/** Keeps polling after the final state, until the counter stops changing or reaches the expected number. */
+/**
+ * Keeps polling after the final state, until the counter stops changing or reaches the expected number. A job that
+ * was called completed without having been seen at work may still lack pages. If its printer then stands still or
+ * falls silent, it is waited for like any other, and its end is unknown if `stop` ends that wait.
+ */
 export async function readFinalCounts(
-  { clock, view, expected, progress }: WatchDeps,
+  deps: WatchDeps,
   stop: AbortSignal,
-  { seen, final }: WatchResult,
-): Promise<ReadingSummary> {
-  let summary = seen;
+  ended: WatchResult,
+): Promise<WatchResult> {
+  const { clock, view, expected, progress } = deps;
+  let { seen, final } = ended;
+  if (final === "unknown" || finalStateOf(seen.last?.state) === undefined) return ended;
   let changedAt = clock.monotonic();
   let risenAt = changedAt;
-  const isShort = ({ impressions, sheets }: ReadingSummary): boolean =>
-    (impressions.last ?? sheets.last ?? Number.POSITIVE_INFINITY) < (expected?.impressions ?? 0);
-  const isStillPrinting = async (): Promise<boolean> => {
-    if (final !== "completed" || stop.aborted || !isShort(summary)) return false;
-    if (clock.monotonic() - risenAt > busySteadyMs) return false;
-    const status = await view.status(clock.timeout(lagLimitMs)).catch(() => undefined);
-    return status !== undefined && status.state !== "idle";
-  };
-  if (final === "unknown" || finalStateOf(seen.last?.state) === undefined) return seen;
-  while (expected === undefined || summary.impressions.last !== expected.impressions) {
+  let hasBeenAway = false;
+  const isEarly = !seen.hasBegun;
+  const isShort = (): boolean =>
+    final === "completed" &&
+    (seen.impressions.last ?? seen.sheets.last ?? Number.POSITIVE_INFINITY) <
+      (expected?.impressions ?? (isEarly ? Number.POSITIVE_INFINITY : 0));
+  while (expected === undefined || seen.impressions.last !== expected.impressions) {
     const now = clock.monotonic();
     if (now - changedAt >= steadyMs || now - risenAt >= lagLimitMs) {
-      if (!(await isStillPrinting())) break;
-      progress({ state: "printing", ...defined({ impressions: summary.impressions.last }) });
+      if (!isShort() || (stop.aborted && !isEarly)) break;
+      const status = await view.status(clock.timeout(lagLimitMs)).catch(() => undefined);
+      const counted = defined({ impressions: seen.impressions.last });
+      const isStuck = isEarly && (status === undefined || status.state === "stopped");
+      if (!isStuck && (!status || status.state === "idle" || now - risenAt > busySteadyMs)) break;
+      if (stop.aborted && (isStuck || hasRisen(ended.seen, seen)))
+        return { seen, final: "unknown", keeps: true };
+      if (isStuck)
+        progress({ state: "stopped", reasons: status?.reasons ?? ["printer-unreachable"], ...counted });
+      else progress({ state: "printing", ...counted });
       changedAt = clock.monotonic();
+      if (isStuck) risenAt = changedAt;
     }
     await clock.sleep(confirmPollMs);
     const found = await tryPoll(view, clock.timeout(lagLimitMs));
-    if (typeof found === "string") break;
+    if (found === "gone" && hasBeenAway && isEarly && isShort()) return { seen, final: "unknown" };
+    if (found === "gone" || found === "unseen") break;
+    hasBeenAway = found instanceof Error;
     if (!isReading(found)) continue;
-    const before = summary;
-    summary = addReading(summary, found);
-    if (summary.impressions.last !== before.impressions.last || summary.sheets.last !== before.sheets.last)
+    const before = seen;
+    seen = addReading(seen, found);
+    // The printer takes its word back if it fails at a job that it had called completed.
+    if (final === "completed") final = finalStateOf(found.state) ?? final;
+    if (seen.impressions.last !== before.impressions.last || seen.sheets.last !== before.sheets.last)
       changedAt = clock.monotonic();
-    if (isShort(summary) && hasRisen(before, summary)) risenAt = clock.monotonic();
+    if (isShort() && hasRisen(before, seen)) risenAt = clock.monotonic();
   }
-  return summary;
+  return { ...ended, ...defined({ final }), seen };
 }

@@ -1,5 +1,7 @@
 // One job at an IPP printer, found by its id if that is known, and otherwise by the token in its name.
 import { statuses } from "#ipp-protocol/codes.ts";
+import type { Message } from "#ipp-protocol/message.ts";
+import { isFault } from "#runtime/faults.ts";
 import type { PrinterStatus } from "../driver-interface.ts";
 import type { IppPrinterClient } from "./ipp-client.ts";
 import {
@@ -17,6 +19,9 @@ import type { JobSighting, WatchedJob } from "./ipp-watch.ts";
 /** A short timeout, because a user is waiting for the error message that follows. */
 const cleanupTimeoutMs = 5_000;
 
+/** Windows servers answer "not possible" about a job that they have forgotten. */
+const refusalsOfForgottenJobs: readonly number[] = [statuses.notFound, statuses.gone, statuses.notPossible];
+
 export class RemoteJob implements WatchedJob {
   readonly #client: IppPrinterClient;
   readonly #requester: Requester;
@@ -28,12 +33,20 @@ export class RemoteJob implements WatchedJob {
   hasDocument = false;
   mayBeSetAside = false;
   id: number | undefined;
+  /**
+   * A printer that has restarted numbers its jobs anew. So after a silence, the id holds only if the job has our
+   * token, or the name that it had before.
+   */
+  #isIdInDoubt: boolean;
+  #name: string | undefined;
 
+  /** `id` is one that was saved before the box restarted. */
   constructor(client: IppPrinterClient, user: string, token: string, id?: number) {
     this.#client = client;
     this.#requester = client.requester(user);
     this.#token = token;
     this.id = id;
+    this.#isIdInDoubt = id !== undefined;
   }
 
   lastByteAt(): number | undefined {
@@ -46,8 +59,7 @@ export class RemoteJob implements WatchedJob {
       if (found === undefined) return this.unanswered ? "unseen" : "gone";
       return found.state === undefined ? "untold" : found;
     } catch (error) {
-      // Windows servers answer "not possible" about a job that they have forgotten.
-      if (isRefusedWith(error, statuses.notFound, statuses.gone, statuses.notPossible)) return "gone";
+      if (isRefusedWith(error, ...refusalsOfForgottenJobs)) return "gone";
       if (error instanceof PrinterRefusal) return "untold";
       throw error;
     }
@@ -60,44 +72,53 @@ export class RemoteJob implements WatchedJob {
 
   /** A printer that lacks Get-Job-Attributes may still list its jobs. */
   async #read(signal: AbortSignal): Promise<JobReading | undefined> {
-    if (this.id === undefined) return this.search(signal);
+    if (this.id === undefined) return this.#search(signal);
     try {
-      return readFirstJob(await this.#client.send(buildGetJobAttributes(this.#requester, this.id), signal));
+      const found = readFirstJob(await this.#send(buildGetJobAttributes(this.#requester, this.id), signal));
+      if (!this.#isIdInDoubt || this.#hasOwnName(found)) return this.#adopt(found);
     } catch (error) {
-      if (isRefusedWith(error, statuses.operationNotSupported)) return this.search(signal);
-      throw error;
+      if (isRefusedWith(error, statuses.operationNotSupported)) return this.#search(signal);
+      if (!this.#isIdInDoubt || !isRefusedWith(error, ...refusalsOfForgottenJobs)) throw error;
     }
-  }
-
-  /**
-   * Polls the printer's job by its id. A restarted printer reuses ids, so the id can now belong to another
-   * job. If the job found has an unexpected name, this method searches for the right job by name instead.
-   */
-  async pollVerified(signal: AbortSignal): Promise<JobSighting> {
-    const found = this.id === undefined ? "gone" : await this.poll(signal);
-    if (found === "untold" || (typeof found === "object" && (found.name?.includes(this.#token) ?? true)))
-      return found;
     this.id = undefined;
-    return this.poll(signal);
+    return this.#search(signal);
   }
 
-  async search(signal: AbortSignal): Promise<JobReading | undefined> {
+  #hasOwnName({ name }: JobReading): boolean {
+    return name === undefined || name === this.#name || name.includes(this.#token);
+  }
+
+  #adopt(found: JobReading): JobReading {
+    this.#name = found.name;
+    this.#isIdInDoubt = false;
+    return found;
+  }
+
+  #send(request: Message, signal: AbortSignal): Promise<Message> {
+    return this.#client.send(request, signal).catch((error: unknown) => {
+      this.#isIdInDoubt ||= isFault(error) && error.trouble === "printer-unreachable";
+      throw error;
+    });
+  }
+
+  async #search(signal: AbortSignal): Promise<JobReading | undefined> {
     for (const whichJobs of ["not-completed", "completed"] as const) {
       const found = findJobByToken(
-        await this.#client.send(buildGetJobs(this.#requester, whichJobs), signal),
+        await this.#send(buildGetJobs(this.#requester, whichJobs), signal),
         this.#token,
       );
       if (found === undefined) continue;
       this.id = found.id;
-      return found;
+      return this.#adopt(found);
     }
     return undefined;
   }
 
   async cancel(signal: AbortSignal): Promise<boolean> {
-    if (this.id === undefined) await this.search(signal);
+    if (this.id === undefined) await this.#search(signal);
+    else if (this.#isIdInDoubt) await this.poll(signal);
     if (this.id === undefined) return false;
-    await this.#client.send(buildCancelJob(this.#requester, this.id), signal);
+    await this.#send(buildCancelJob(this.#requester, this.id), signal);
     return true;
   }
 

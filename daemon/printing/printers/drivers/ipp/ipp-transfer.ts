@@ -1,7 +1,7 @@
 // Sends a job's document to an IPP printer while watching the job, because a printer out of paper stops taking bytes.
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { HttpRefusal } from "#ipp-protocol/client.ts";
-import { operations } from "#ipp-protocol/codes.ts";
+import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { Message } from "#ipp-protocol/message.ts";
 import { type Fault, isFault } from "#runtime/faults.ts";
 import type { JobWatcher, PrintOrder } from "../driver-interface.ts";
@@ -9,7 +9,7 @@ import type { IppPrinterClient } from "./ipp-client.ts";
 import { cancelJobAndConfirm, readFinalCounts } from "./ipp-ending.ts";
 import { buildIppEvidence, emptyReadingSummary, hasCounted, type ReadingSummary } from "./ipp-evidence.ts";
 import { readFirstJob } from "./ipp-messages.ts";
-import { PrinterRefusal } from "./ipp-refusal.ts";
+import { isRefusedWith, PrinterRefusal } from "./ipp-refusal.ts";
 import type { RemoteJob } from "./ipp-remote-job.ts";
 import { type WatchResult, watchJob } from "./ipp-watch.ts";
 
@@ -73,8 +73,11 @@ export async function transfer(client: IppPrinterClient, parts: Transfer): Promi
   const isAborted = isRefusal(fault) && ended.final === "unknown" && ended.seen.last === undefined;
   const final = isAborted ? "aborted" : (ended.final ?? "unknown");
   const cause = watched.cause ?? (isRefusal(fault) ? fault.trouble : undefined);
-  const seen = await readFinalCounts(watchDeps, watcher.signal, { ...ended, final });
-  return buildIppEvidence(seen, final, hasBegun, { keeps: ended.keeps, cause });
+  const counted = await readFinalCounts(watchDeps, watcher.signal, { ...ended, final });
+  return buildIppEvidence(counted.seen, counted.final ?? "unknown", hasBegun, {
+    keeps: counted.keeps,
+    cause,
+  });
 }
 
 /** Never rejects. */
@@ -144,5 +147,7 @@ async function madeNoPage(
     if (isWaiting) return !seen.hasBegun && message.code === operations.sendDocument;
     return found.state === "aborted" && !seen.hasBegun && (!mayBeMidway || found.impressions === 0);
   }
+  // A printer that lists no job may still have printed one, which its own error or a cancellation then ended.
+  if (refusal.trouble === "printer-error" || isRefusedWith(refusal, statuses.jobCanceled)) return false;
   return !seen.hasBegun && (found === "gone" || !mayBeMidway);
 }

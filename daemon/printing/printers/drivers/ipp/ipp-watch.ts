@@ -43,6 +43,8 @@ export interface WatchedJob {
   lastByteAt(): number | undefined;
   /** True once the printer has taken the whole document, and has answered. */
   readonly hasDocument: boolean;
+  /** True while the request that carries the document is open. */
+  readonly unanswered: boolean;
   /**
    * True if the device is a print server, which skips a job that its filters cannot read and continues with
    * the next.
@@ -244,7 +246,7 @@ class JobWatch {
     const quietMs = now - Math.max(this.movedAt, view.lastByteAt() ?? 0);
     const status = !this.#isHeld && (isJobStopped || quietMs > stallMs) ? await this.#askStatus() : undefined;
     const reasons = last?.reasons ?? [];
-    this.#isHeld ||= view.hasDocument && isHeldBack(this.summary, status, quietMs);
+    this.#isHeld ||= !view.unanswered && isHeldBack(this.summary, status, quietMs);
     if (this.#isHeld) this.#report("stopped", [heldReason, ...reasons], { held: true });
     else if (isJobStopped) this.#report("stopped", [...(status?.reasons ?? []), ...reasons]);
     else this.#reportByStatus(status, now, reasons);

@@ -105,7 +105,7 @@ async function recall(
     await job.clear();
     return { source: "ipp", final: "canceled", sent: false };
   }
-  const found = await job.pollVerified(signal);
+  const found = await job.poll(signal);
   if (typeof found !== "object") return { source: "ipp", final: "unknown", sent: true };
   job.hasDocument = !isIncomplete(found);
   const watchDeps = { clock: client.clock, view: job, habits: client.habits, progress, lostAfterMs };
@@ -114,6 +114,6 @@ async function recall(
     ? await watchJob(watchDeps, signal, summary)
     : { seen: summary };
   const ended = watched.final === undefined ? await cancelJobAndConfirm(watchDeps, watched.seen) : watched;
-  const seen = await readFinalCounts(watchDeps, signal, ended);
-  return buildIppEvidence(seen, ended.final ?? "unknown", true, { keeps: ended.keeps, cause: watched.cause });
+  const { seen, final = "unknown", keeps } = await readFinalCounts(watchDeps, signal, ended);
+  return buildIppEvidence(seen, final, true, { keeps, cause: watched.cause });
 }

@@ -134,3 +134,13 @@ test("if the printer still refuses a job after a retry with ASCII-only names, th
   );
   assert.equal(printer.asked.filter((each) => each === operations.createJob).length, 1);
 });
+
+for (const status of ["internalError", "jobCanceled"] as const)
+  test(`a document that a printer reads and answers with ${status} may have printed, and is not sent again`, async (t) => {
+    const { printer, device } = await start(t, { createsJobs: false }, 50);
+    printer.refuse(operations.printJob, statuses[status], 1);
+    const patient = withPassingTroubleWaitedOut(device, { clock: createFastClock(50) });
+    const { final, sent } = await patient.print(buildPrintOrder(1), createRecordingWatcher());
+    const tries = printer.asked.filter((each) => each === operations.printJob).length;
+    assert.deepEqual([final, sent, tries], ["aborted", true, 1]);
+  });
