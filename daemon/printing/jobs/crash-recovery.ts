@@ -154,7 +154,9 @@ export class Recovery {
     if (isRefusal(voided)) return;
     this.#deps.log.info("reservation voided, job held again", { job: reservation.job });
     const job = this.#deps.accounting.query({ name: "job", id: reservation.job });
-    if (reservation.by.kind === "user" && !job?.unsent && !this.#stops.has(reservation.id))
+    // An order goes on waiting in the print room, whose staff release it again.
+    const isOwnersTurn = reservation.by.kind !== "box" && !job?.unsent && job?.order === undefined;
+    if (isOwnersTurn && !this.#stops.has(reservation.id))
       void tellOfConfirmedJob(this.#deps, reservation, refuse("job-waited-too-long"));
     const refunded = money(totalAmount(reservation.holds));
     this.#finishStop(reservation.id, {
