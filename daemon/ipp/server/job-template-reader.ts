@@ -39,8 +39,8 @@ type Change =
 type Reader = (attribute: Attribute, offer: QueueOffer) => Change;
 
 /** Lists the values of `sides` that a queue offers. */
-export const sidesOffered = (offer: QueueOffer): readonly Sides[] =>
-  offer.duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
+export const sidesOffered = ({ duplex }: Pick<QueueOffer, "duplex">): readonly Sides[] =>
+  duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
 export const coverSheets = ["none", "standard"] as const;
 /**
  * The `job-hold-until` values that a queue offers. A queue in `pull` mode offers no time periods, because its
@@ -100,7 +100,8 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "sides",
     (attribute, offer) => {
-      const sides = sidesOffered(offer).find((each) => each === singleKeyword(attribute));
+      const taken = sidesOffered({ duplex: offer.duplex || offer.ignoresSides === true });
+      const sides = taken.find((each) => each === singleKeyword(attribute));
       return sides && { ticket: { sides } };
     },
   ],

@@ -1,5 +1,6 @@
 // Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
 // Quoin can pass it on to at least one of those printers.
+
 import { type ConversionEngine, planPrint } from "#domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
@@ -14,6 +15,7 @@ import {
 import { listSizeRanges, mergeSizeRanges, type SizeRange } from "#domain/jobs/paper/custom-sizes.ts";
 import { usualPapers } from "#domain/jobs/paper/paper-size.ts";
 import type { Capabilities, RasterKinds } from "#domain/printers/printer-capabilities.ts";
+import { ignoresFeature } from "#domain/printers/printer-habits.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { defaultTicket } from "#domain/printers/queue-defaults.ts";
 import { a4, letter, type Media, unionOfMedia } from "#ipp-protocol/media.ts";
@@ -36,6 +38,8 @@ export interface QueueOffer {
   readonly oldFormats: readonly DocumentFormat[];
   readonly color: boolean;
   readonly duplex: boolean;
+  /** Set if a printer announces two sides and ignores them. A job may still ask for them, so that its owner is told. */
+  readonly ignoresSides?: true;
   readonly colorModes: readonly ("auto" | "monochrome" | "color")[];
   readonly numberUp: readonly number[];
   readonly pageRanges: boolean;
@@ -146,6 +150,7 @@ function buildOffer(
     oldFormats: passThroughFormats.filter((format) => canPrint({}, format)),
     color,
     duplex,
+    ...(capabilities.some((each) => ignoresFeature(each, "duplex")) ? { ignoresSides: true } : {}),
     colorModes: [
       "auto",
       ...(monochrome ? ["monochrome" as const] : []),

@@ -131,7 +131,7 @@ for (const habit of ["ignores-sides-admitting-it", "ignores-sides-silently"] as 
     const first = await place.print([twoSided]);
     const second = await place.print([twoSided]);
     assert.deepEqual([first.sheets, first.charged, second.sheets, second.charged], [4, 3_000, 4, 4_000]);
-    assert.ok(first.evidence?.reasons?.includes("sides-ignored"));
+    assert.ok([first, second].every(({ evidence }) => evidence?.reasons?.includes("sides-ignored")));
     assert.deepEqual(await place.habits(), ["ignores-sides"]);
   });
 
