@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type HabitName, printerLogin } from "#test/fakes/misbehaving-printer/habits.ts";
 import { startMisbehavingPrinter } from "#test/fakes/misbehaving-printer/printer.ts";
+import { startFakePrinter } from "#test/fakes/printer.ts";
 import { needs } from "#test/setup/tools.ts";
 import type { TestBox } from "../support/box-process.ts";
 import { browserTestMs as timeout } from "../support/browser/browser.ts";
@@ -56,7 +57,7 @@ test("an operator adds a printer that counts nothing, and their answers become i
   await page.getByLabel("Combien de feuilles").fill(String(sheets));
   await choose(page, "au dos de la page 1", "Non");
   await choose(page, "rouge", "Oui");
-  await choose(page, "gris ou noir", "Non");
+  await choose(page, "sans couleur", "Non");
   await picture("admin-calibration-questions");
   await assertAccessible();
   await press(page, "Enregistrer les réponses");
@@ -135,4 +136,30 @@ test("a printer that wants a password fails its calibration, until the operator 
   await press(page, "Étalonner de nouveau");
   await page.getByText("La page 2 est-elle rouge").waitFor();
   assert.deepEqual([printer.paper.length, await listFindings(box, "office")], [7, []]);
+});
+
+test("the form that adds a printer asks for the password of one that tells nothing without it", {
+  skip,
+  timeout,
+}, async (t) => {
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  printer.refuseHttp(401, 1_000);
+  const { box } = await shared();
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?add=1");
+  await page.getByLabel("Nom ou adresse de l'imprimante").fill(printer.uri);
+  await press(page, "Chercher");
+  await page.getByRole("button", { pressed: true }).waitFor();
+  await page.getByLabel("Nom", { exact: true }).fill("vault");
+  const add = page.getByRole("dialog").getByRole("button", { name: "Ajouter une imprimante" });
+  await add.click();
+  await page.getByText("Saisissez son utilisateur et son mot de passe").waitFor();
+  printer.refuseHttp(401, 0);
+  await page.getByLabel("Utilisateur", { exact: true }).fill("office");
+  await page.getByLabel("Mot de passe", { exact: true }).fill("secret");
+  await picture("admin-printer-login");
+  await add.click();
+  await page.getByText("Vérifiez que cette imprimante imprime").waitFor();
+  const vault = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "vault" } });
+  assert.deepEqual(vault.login, { user: "office" });
 });

@@ -45,9 +45,13 @@ test("the support bundle and the log contain no secret or title, and the log sur
   await box.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "86420975" } });
   await box.client.call("PUT /api/v1/users/{login}/code", { params, body: { code: "48291375" } });
   const snmp = { user: "quoin", password: "zebra and quagga", encryption: "quagga and zebra" };
+  const login = { user: "okapi", password: "quagga or zebra" };
   const at = { params: { printer: "hall" } };
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", at);
-  const { printer } = await box.client.call("PUT /api/v1/printers/{printer}", { ...at, body: { uri, snmp } });
+  const { printer } = await box.client.call("PUT /api/v1/printers/{printer}", {
+    ...at,
+    body: { uri, snmp, login },
+  });
   assert.equal(printer.snmp?.encrypts, true);
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const bundle = async (url: string): Promise<string> => {
@@ -73,7 +77,7 @@ test("the support bundle and the log contain no secret or title, and the log sur
     "ustar",
   ])
     assert.ok(texts[0]?.includes(part), part);
-  for (const secret of ["C0FFEE", "86420975", "48291375", password, token, "licenciement", "quagga"])
+  for (const secret of ["C0FFEE", "86420975", "48291375", password, token, "licenciement", "quagga", "okapi"])
     for (const text of texts)
       assert.equal(text.toLowerCase().includes(secret.toLowerCase()), false, `${secret} is in it`);
   await box.stop();

@@ -99,7 +99,7 @@ const calibrationAnswers = z.strictObject({
   sheets: z.int().min(0).max(99).exactOptional().describe("The number of sheets that came out."),
   bothSides: z.boolean().exactOptional().describe("Page 2 is on the back of page 1."),
   red: z.boolean().exactOptional().describe("Page 2 is red."),
-  black: z.boolean().exactOptional().describe("The square on the last sheet is grey or black."),
+  black: z.boolean().exactOptional().describe("The big square came out without colour."),
 } satisfies ShapeOf<CalibrationAnswers>);
 
 export const printerView = z

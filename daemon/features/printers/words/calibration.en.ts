@@ -19,7 +19,7 @@ export const calibration = {
   "calibration.ask.sheets.hint": "There should be {n}.",
   "calibration.ask.bothSides": "Is page 2 on the back of page 1?",
   "calibration.ask.red": "Is page 2 red?",
-  "calibration.ask.black": "Is the square on the last sheet grey or black?",
+  "calibration.ask.black": "Did the big square come out without colour?",
   "calibration.page.keep": "This is a test page. Keep all these sheets to answer the questions.",
   "calibration.page.copies": {
     one: "These three pages should come out once.",
@@ -27,7 +27,7 @@ export const calibration = {
   },
   "calibration.page.red": "This text should be red.",
   "calibration.page.back": "This page should be on the back of page 1.",
-  "calibration.page.black": "This square should be grey or black.",
+  "calibration.page.black": "This square should have no colour.",
   "calibration.way.password": "Enter its user and password in the printer's settings.",
   "calibration.way.account": "Enter an accounting code in the printer's settings.",
   "calibration.way.panel": "Turn off held or secure printing on the printer.",

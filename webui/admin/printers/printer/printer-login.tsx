@@ -16,26 +16,36 @@ export const noLogin: LoginFields = { user: "", password: "" };
 export const isPasswordRefused = ({ reasons }: PrinterView): boolean =>
   reasons.some((reason) => reason === "printer-wants-password" || reason === "printer-wrong-password");
 
-export function PrinterLogin({ value, change, hint }: Bound<LoginFields> & { readonly hint?: string }) {
+type Props = Bound<LoginFields> & { readonly hint?: string };
+
+/** The fields under their heading, for a form that has others. */
+export function PrinterLogin(props: Props) {
+  const { say } = useWords();
+  return (
+    <Fieldset legend={say("printer.login")}>
+      <LoginInputs {...props} />
+    </Fieldset>
+  );
+}
+
+export function LoginInputs({ value, change, hint }: Props) {
   const { say } = useWords();
   const bind = bindParts(value, change);
   return (
-    <Fieldset legend={say("printer.login")}>
-      <Stack gap="sm">
-        <TextField
-          label={say("printer.login.user")}
-          description={hint ?? say("printer.login.user.hint")}
-          {...bind("user")}
-          maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "login.user")}
-          isVerbatim
-        />
-        <PasswordField
-          label={say("printer.login.password")}
-          {...bind("password")}
-          disabled={value.user === ""}
-          maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "login.password")}
-        />
-      </Stack>
-    </Fieldset>
+    <Stack gap="sm">
+      <TextField
+        label={say("printer.login.user")}
+        description={hint ?? say("printer.login.user.hint")}
+        {...bind("user")}
+        maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "login.user")}
+        isVerbatim
+      />
+      <PasswordField
+        label={say("printer.login.password")}
+        {...bind("password")}
+        disabled={value.user === ""}
+        maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "login.password")}
+      />
+    </Stack>
   );
 }

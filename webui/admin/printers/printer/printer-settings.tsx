@@ -29,7 +29,7 @@ import { type AccountingFields, PrinterAccounting } from "./printer-accounting.t
 import { PrinterFacts } from "./printer-facts.tsx";
 import { PrinterContactNotice, UriField } from "./printer-form.tsx";
 import { describeUsage, findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
-import { PrinterLogin } from "./printer-login.tsx";
+import { LoginInputs, PrinterLogin } from "./printer-login.tsx";
 import { PrinterOptions } from "./printer-options.tsx";
 import { PrinterQrCode } from "./printer-qr-code.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
@@ -169,7 +169,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
         {...form.bind("format")}
       />
     ),
-    login: <PrinterLogin {...form.bind("login")} />,
+    login: <LoginInputs {...form.bind("login")} />,
     accounting: (
       <PrinterAccounting
         saved={printer.accounting}
