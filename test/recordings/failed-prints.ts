@@ -1,6 +1,5 @@
 // Plays each failed print of a recording back to today's driver, under a box's policy for stopped printers, and
 // says how it ended at the site and how it ends now.
-import { setTimeout as pause } from "node:timers/promises";
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName, ReservationId } from "#domain/ids.ts";
 import { createPassingHabits, type Habit, type KnownHabits } from "#domain/printers/printer-habits.ts";
@@ -17,7 +16,7 @@ import { toPrintableLine } from "#printing/printers/drivers/printer-text.ts";
 import { createRawPrinter } from "#printing/printers/drivers/raw/raw.ts";
 import { withPassingTroubleWaitedOut } from "#printing/printers/passing-trouble.ts";
 import { withPrintWatcher } from "#printing/printers/print-watcher.ts";
-import type { Clock } from "#runtime/clock.ts";
+import { type Clock, systemClock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
 import { silentLog } from "#test/daemon/offline/journals.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
@@ -41,7 +40,8 @@ export function startReplayClock(): ManualClock & Disposable {
   const clock = new ManualClock();
   let isRunning = true;
   const run = async (): Promise<void> => {
-    for (; isRunning; await pause(1)) clock.advance(Math.min(100, 2 + Math.floor(clock.monotonic() / 200)));
+    for (; isRunning; await systemClock.sleep(1))
+      clock.advance(Math.min(100, 2 + Math.floor(clock.monotonic() / 200)));
   };
   void run();
   return Object.assign(clock, { [Symbol.dispose]: () => void (isRunning = false) });
