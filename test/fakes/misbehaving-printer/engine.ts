@@ -2,6 +2,7 @@
 import { pace } from "../device-time.ts";
 import { durations, type HabitName } from "./habits.ts";
 import type { Page } from "./marks.ts";
+import { type Document, readDocument } from "./read-document.ts";
 
 export interface PrinterClock {
   monotonic(): number;
@@ -82,6 +83,7 @@ export class Engine {
   readonly #watchers = new Set<() => void>();
   #remembered: Job[] = [];
   #power = new AbortController();
+  #reading: Promise<unknown> = Promise.resolve();
   #lastId = 0;
   #isJammed = false;
   #isRunning = false;
@@ -165,6 +167,13 @@ export class Engine {
       this.#watchers.add(watcher);
       watcher();
     });
+  }
+
+  /** Reads documents one after another, so that a short one does not overtake a long one. */
+  readInTurn(bytes: Buffer): Promise<Document> {
+    const reading = this.#reading.then(() => readDocument(bytes));
+    this.#reading = reading;
+    return reading;
   }
 
   createJob(title: string, user: string): Job {

@@ -15,7 +15,7 @@ import {
 import { type Engine, hasEnded, type Job, type JobState, type Plan } from "./engine.ts";
 import { durations } from "./habits.ts";
 import { type Attributes, attribute, type Message, tags, type Value } from "./ipp-encoding.ts";
-import { type Document, formats, readDocument } from "./read-document.ts";
+import { type Document, formats } from "./read-document.ts";
 
 export const statuses = {
   ok: 0x0000,
@@ -315,7 +315,7 @@ export class IppOperations {
     } catch {
       return "compression-error";
     }
-    const document = await readDocument(bytes);
+    const document = await engine.readInTurn(bytes);
     const isPdf = document.format === formats.pdf;
     if (isPdf && engine.has("rejects-pdf-at-request")) return "document-format-error";
     const isReadable =

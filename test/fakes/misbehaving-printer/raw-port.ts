@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { model } from "./description.ts";
 import { type Engine, hasEnded, type Job } from "./engine.ts";
 import type { SeenRequest } from "./ipp-port.ts";
-import { formats, readDocument, universalExit } from "./read-document.ts";
+import { formats, universalExit } from "./read-document.ts";
 
 const languages: readonly string[] = [formats.pdf, formats.postScript, formats.pcl];
 
@@ -153,7 +153,7 @@ export class RawConnection {
       documentBytes: bytes.length,
     };
     this.#requests.push(seen);
-    const document = await readDocument(Buffer.concat([Buffer.from(this.#settings), bytes]));
+    const document = await engine.readInTurn(Buffer.concat([Buffer.from(this.#settings), bytes]));
     seen.answer = "read";
     if (this.#life !== engine.remembered) return;
     const { format, pages, copies = 1, isTwoSided = false, isBlack = false } = document;
