@@ -11,9 +11,9 @@ const reasonsByWay = {
     "account-authorization-failed",
   ],
   panel: ["printer-holds-job", "job-canceled-at-device"],
+  uncounted: ["printer-printed-nothing"],
   format: [
     "printer-rejects-document",
-    "printer-printed-nothing",
     "printer-too-large",
     "document-format-error",
     "document-unprintable-error",

@@ -112,6 +112,8 @@ export class Calibrator {
     let outcome: TestOutcome | undefined;
     try {
       await monitor.habits.forget(name);
+      // Unlike the probe, this question waits for a printer that is busy or waking up.
+      await device.capabilities(signal);
       await monitor.probe(name);
       outcome = await printTestPages({ device, reference }, request, { progress, signal });
       return outcome;

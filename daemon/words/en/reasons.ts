@@ -34,7 +34,7 @@ export const reasons = {
   "reason.printer-not-there": "a device answers, but there is no printer at this address",
   "reason.printer-tls-failed": "the secure connection to it failed",
   "reason.printer-error": "it reports an internal error",
-  "reason.printer-printed-nothing": "it took the document, but printed no page",
+  "reason.printer-printed-nothing": "it took the document, but its counter shows no page",
   "reason.printer-silent": "it does not answer",
   "reason.printer-failed": "the box couldn't send it the document",
   "reason.printer-replaced": "the device at its address is not recognised",

@@ -36,7 +36,7 @@ export const reasons: Translation<typeof english> = {
   "reason.printer-not-there": "un appareil répond, mais il n'y a pas d'imprimante à cette adresse",
   "reason.printer-tls-failed": "la connexion sécurisée a échoué",
   "reason.printer-error": "elle signale une erreur interne",
-  "reason.printer-printed-nothing": "elle a pris le document sans imprimer de page",
+  "reason.printer-printed-nothing": "elle a pris le document, mais son compteur n'indique aucune page",
   "reason.printer-silent": "elle ne répond pas",
   "reason.printer-failed": "le boîtier n'a pas pu lui envoyer le document",
   "reason.printer-replaced": "l'appareil à son adresse n'est pas reconnu",

@@ -48,12 +48,21 @@ async function playColumn(
   );
 }
 
+/** The trials in which Quoin charges less than the paper costs, on purpose. They count as wrong charges in its totals. */
+const undercharged: Readonly<Record<string, string>> = {
+  "ignores-sides-admitting-it, later": "nobody pays more than the price that was shown",
+  "counts-zero, later": "it looks like a printer that has lost the job",
+};
+
+const isUndercharged = ({ trial, quoin }: Row): boolean =>
+  trial.name in undercharged && quoin !== undefined && quoin.charge < (quoin.dueInstead ?? 0);
+
 /** What Quoin must never do, by name. */
 const faults: Readonly<Record<string, (row: Row & { readonly quoin: Verdict }) => boolean>> = {
   "worse paper than CUPS": ({ cups, quoin }) =>
     cups === undefined ? quoin.grade === "wrong" : grades.indexOf(quoin.grade) < grades.indexOf(cups.grade),
   "a page twice": ({ quoin }) => quoin.hasPageTwice,
-  "a wrong charge": ({ quoin }) => quoin.dueInstead !== undefined,
+  "another wrong charge": (row) => row.quoin.dueInstead !== undefined && !isUndercharged(row),
   "no true sentence": ({ quoin }) => quoin.sentence?.isTrue === false,
 };
 
@@ -78,7 +87,8 @@ function formatRow(row: Row): string[] {
     ...formatVerdict(row.cups),
     ...formatVerdict(row.quoin),
     sentence,
-    failed && `FAIL: ${failed}`,
+    (failed && `FAIL: ${failed}`) ||
+      (isUndercharged(row) ? `on purpose: ${undercharged[row.trial.name]}` : ""),
   ];
 }
 

@@ -36,6 +36,7 @@ const needsCalibration = ({ evidence, countsNothing, uri }: PrinterView): boolea
 const settingsToChange: Readonly<Record<WayRound, readonly ("login" | "accounting" | "format" | "uri")[]>> = {
   password: ["login"],
   account: ["accounting"],
+  uncounted: ["format"],
   format: ["format", "uri"],
   address: ["uri"],
   off: ["uri"],
