@@ -84,8 +84,8 @@ class Life {
   readonly #lines: [at: number, line: string][] = [];
   #box: RunningBox | undefined;
   #crashed = new AbortController();
-  /** What is due at which step. */
-  readonly #atSteps: { readonly step: number; readonly act: () => void }[] = [];
+  /** The mishaps that wait for a step. */
+  readonly #atSteps: { readonly isDue: () => boolean; readonly act: () => void }[] = [];
   #steps = 0;
   /** How many releases, mishaps and repairs are still to come at their time. */
   #due = 0;
@@ -126,7 +126,7 @@ class Life {
   crash(): void {
     this.#box = undefined;
     this.#crashed.abort();
-    this.#printer.dropConnections();
+    this.#time.dropLines();
   }
 
   async #start(): Promise<void> {
@@ -208,9 +208,16 @@ class Life {
     this.#released.push(person);
     for (const mishap of person.order.mishaps) {
       const act = (): void => this.#strike(mishap, person);
-      if ("ms" in mishap.after) this.#later(mishap.after.ms, act);
-      else this.#atSteps.push({ step: this.#countSteps() + mishap.after.steps, act });
+      const { after } = mishap;
+      const [steps, documents] = [this.#countSteps(), this.#countDocuments()];
+      if (after === "document") this.#atSteps.push({ isDue: () => this.#countDocuments() > documents, act });
+      else if ("ms" in after) this.#later(after.ms, act);
+      else this.#atSteps.push({ isDue: () => this.#countSteps() >= steps + after.steps, act });
     }
+  }
+
+  #countDocuments(): number {
+    return this.#printer.jobs.filter(({ plan }) => plan !== undefined).length;
   }
 
   /** A request is a step when its head arrives, and again when it is answered. */
@@ -221,7 +228,7 @@ class Life {
 
   #strikeAtStep(newSteps: number): void {
     this.#steps += newSteps;
-    const index = this.#atSteps.findIndex(({ step }) => step <= this.#countSteps());
+    const index = this.#atSteps.findIndex(({ isDue }) => isDue());
     if (index >= 0) this.#atSteps.splice(index, 1)[0]?.act();
   }
 
@@ -233,7 +240,7 @@ class Life {
     for (const person of this.#released)
       if (kind === "owner-stops" ? person.job === job : this.#isReserved(person)) person.mishaps.add(kind);
     const acts: Record<Mishap["kind"], [strike: () => void, repair?: () => unknown]> = {
-      "dropped-lines": [printer.dropConnections],
+      "dropped-lines": [() => this.#time.dropLines()],
       "power-cut": [printer.switchOff, () => printer.switchOn({ renumbers: true })],
       jam: [printer.jam, printer.clearJam],
       crash: [() => this.crash(), () => this.#start()],

@@ -8,8 +8,11 @@ import {
 } from "#test/fakes/misbehaving-printer/habits.ts";
 import { Chance } from "../random.ts";
 
-/** A mishap follows a release, by a time or by a number of steps: connections, requests and writes. */
-type Moment = { readonly ms: number } | { readonly steps: number };
+/**
+ * A mishap follows a release by a time, or by a number of steps: connections, requests and writes. Or it strikes when
+ * the printer has taken the next document, and the box has not read the answer.
+ */
+type Moment = { readonly ms: number } | { readonly steps: number } | "document";
 
 export interface Mishap {
   readonly kind: "dropped-lines" | "power-cut" | "jam" | "crash" | "owner-stops" | "freed-at-panel";
@@ -64,7 +67,7 @@ const kinds: readonly Mishap["kind"][] = [
 
 function drawMishap(chance: Chance): Mishap {
   const kind = chance.pick(kinds);
-  const after = chance.is(0.5) ? { steps: chance.below(24) } : { ms: chance.below(25_000) };
+  const after = chance.pick<Moment>([{ steps: chance.below(24) }, { ms: chance.below(25_000) }, "document"]);
   const ms = chance.pick([2_000, 2_000, 12_000, 12_000, 45_000, 400_000]);
   return { kind, after, lastsMs: kind === "power-cut" ? Math.max(ms, durations.rebooting) : ms };
 }

@@ -42,11 +42,12 @@ const buildOrder = (document: number, more: Partial<Order>): Order => ({
 
 const at = (ms: number, kind: Mishap["kind"], lastsMs = 0): Mishap => ({ kind, after: { ms }, lastsMs });
 
-/** Plays chosen orders at a calibrated printer. Returns for each the sides that came out, and those that were paid. */
-async function play(habits: Plan["habits"], ...orders: Partial<Order>[]): Promise<number[][]> {
+const calibrated = (...habits: Plan["habits"]): Omit<Plan, "orders"> => ({ habits, isCalibrated: true });
+
+/** Plays chosen orders. Returns for each the sides that came out, and those that were paid. */
+async function play(printer: Omit<Plan, "orders">, ...orders: Partial<Order>[]): Promise<number[][]> {
   const plan = {
-    habits,
-    isCalibrated: true,
+    ...printer,
     orders: orders.map((more, index) => buildOrder(index + 1, more)),
   };
   return (await playAndAudit(plan)).map(({ paper, chargedSides }) => [paper.length, chargedSides]);
@@ -54,17 +55,18 @@ async function play(habits: Plan["habits"], ...orders: Partial<Order>[]): Promis
 
 test("a job that gets the number of a lost one after a power cut is not charged to the lost one's owner", async () => {
   const held = { mishaps: [at(15_000, "power-cut", 12_000)] };
-  assert.deepEqual(await play(["holds-a-job"], held, { releasedAtMs: 26_500 }), [
+  assert.deepEqual(await play(calibrated("holds-a-job"), held, { releasedAtMs: 26_500 }), [
     [0, 0],
     [5, 5],
   ]);
 });
 
-test("after a crash, a job that a raw printer never got is not charged with the next person's pages", async () => {
-  for (let steps = 0; steps < 12; steps++) {
-    const crash = { kind: "crash", after: { steps }, lastsMs: 2_000 } as const;
-    await play(["port-9100"], { mishaps: [crash] }, { releasedAtMs: 4_000 });
-  }
+test("after a crash, a job that a raw printer has lost is not charged with the next person's pages", async () => {
+  const lost = { mishaps: [at(1_000, "crash", 12_000), at(1_500, "power-cut", 10_000)] };
+  assert.deepEqual(await play(calibrated("port-9100"), lost, { releasedAtMs: 14_000 }), [
+    [0, 0],
+    [5, 5],
+  ]);
 });
 
 for (const [name, order, sides] of [
@@ -72,16 +74,16 @@ for (const [name, order, sides] of [
   ["the box crashes before the first page", { mishaps: [at(1_000, "crash", 2_000)] }, 5],
   ["a jam outlasts the wait", { mishaps: [at(11_500, "jam", 400_000)] }, 5],
   ["a jam follows the first copy", { pages: 2, copies: 2, mishaps: [at(11_500, "jam", 45_000)] }, 4],
-  ["the power fails", { mishaps: [at(3_000, "power-cut", 12_000)] }, 0],
 ] as const)
   test(`a job that is called completed before it prints is charged by its paper if ${name}`, async () => {
-    assert.deepEqual(await play(["completes-while-printing"], order), [[sides, sides]]);
+    assert.deepEqual(await play(calibrated("completes-while-printing"), order), [[sides, sides]]);
   });
 
-test("a job that is called completed and then aborted is not charged", async () => {
-  assert.deepEqual(await play(["completes-while-printing", "aborts-without-account"], { pages: 1 }), [
-    [0, 0],
-  ]);
+test("a job that is called completed, and then aborted or lost in a power cut, is not charged", async () => {
+  const printer = { habits: ["completes-while-printing"], isCalibrated: false } as const;
+  assert.deepEqual(await play(printer, { mishaps: [at(3_000, "power-cut", 12_000)] }), [[0, 0]]);
+  const habits = [...printer.habits, "aborts-without-account"] as const;
+  assert.deepEqual(await play({ ...printer, habits }, { pages: 1 }), [[0, 0]]);
 });
 
 test("a held job lets the next one pass although the answer to its document was lost", async () => {

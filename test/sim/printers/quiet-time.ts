@@ -28,6 +28,11 @@ export class QuietTime implements Disposable {
     });
   };
 
+  /** Breaks every connection at both ends, so that the bytes on their way are lost. */
+  dropLines(): void {
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
   #describeTraffic(): string {
     return `${this.#events} ${[...this.#sockets].map(({ bytesRead, bytesWritten }) => bytesRead + bytesWritten)}`;
   }

@@ -91,6 +91,7 @@ export async function readFinalCounts(
       else progress({ state: "printing", ...counted });
       changedAt = clock.monotonic();
       if (isStuck) risenAt = changedAt;
+      if (isStuck) await clock.sleep(steadyMs);
     }
     await clock.sleep(confirmPollMs);
     const found = await tryPoll(view, clock.timeout(lagLimitMs));
