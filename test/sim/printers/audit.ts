@@ -4,7 +4,7 @@ import type { Outcome } from "./life.ts";
 import type { Plan } from "./plan.ts";
 
 const tellsNoEnd = /^(forgets-jobs|gives-no-job-state|fails-questions-about-jobs)/;
-const endsJobsEarly = /^(cancels-|aborts-|rejects-pdf-as-|holds-a-job)/;
+const endsJobsEarly = /^(cancels-|aborts-|rejects-pdf-as-|holds-a-job|makes-one-copy)/;
 
 /** Says whether a print that lacks pages can look to every client like a whole one. */
 function hidesMissingPages(habits: readonly HabitName[]): boolean {
@@ -25,15 +25,18 @@ export function listViolations(plan: Plan, outcome: Outcome): string[] {
   const isTold = sentences.some((sentence) => !/was printed/.test(sentence));
   // A sheet that lacks its back is printed again with the rest, and is paid then.
   const unpaidSides = paper.length - chargedSides - (order.isTwoSided ? 1 : 0);
+  // The simulated printer counts a sheet once its front is printed, which no client can tell from a whole one.
+  const assumedBacks = order.isTwoSided && plan.habits.includes("counts-only-sheets") ? 1 : 0;
   const rules: Readonly<Record<string, boolean>> = {
     "no page comes out twice": paper.every(
       (page) => paper.filter((each) => each === page).length <= order.copies,
     ),
-    "no side is charged that did not come out": chargedSides <= (isBelieved ? ordered : paper.length),
+    "no side is charged that did not come out":
+      chargedSides <= (isBelieved ? ordered : paper.length + assumedBacks),
     "unpaid paper is listed for review": unpaidSides <= 0 || rows.some(({ review }) => review !== undefined),
     "every release ends": !outcome.isStillReserved,
     "the owner of missing pages is told":
-      paper.length >= ordered || isTold || isBelieved || mishaps.has("owner-stops"),
+      paper.length + assumedBacks >= ordered || isTold || isBelieved || mishaps.has("owner-stops"),
     "nothing came out, if the owner reads so":
       paper.length === 0 || !sentences.some((sentence) => /Nothing came out/.test(sentence)),
   };

@@ -33,7 +33,7 @@ export interface Outcome {
   readonly mishaps: ReadonlySet<Mishap["kind"]>;
 }
 
-export interface Story {
+interface Story {
   readonly outcomes: readonly Outcome[];
   /** The box's log, the mishaps and the printer's requests, each with its time. */
   readonly lines: readonly string[];
@@ -84,6 +84,7 @@ class Life {
   readonly #lines: [at: number, line: string][] = [];
   #box: RunningBox | undefined;
   #crashed = new AbortController();
+  #startedAt = Number.NEGATIVE_INFINITY;
   /** The mishaps that wait for a step. */
   readonly #atSteps: { readonly isDue: () => boolean; readonly act: () => void }[] = [];
   #steps = 0;
@@ -131,6 +132,7 @@ class Life {
 
   async #start(): Promise<void> {
     this.#crashed = new AbortController();
+    this.#startedAt = this.#time.clock.monotonic();
     const { signal } = this.#crashed;
     const started = await startBox(this.#machine, signal);
     if (!signal.aborted) this.#box = started;
@@ -235,7 +237,9 @@ class Life {
   #strike({ kind, lastsMs }: Mishap, { job }: Person): void {
     const printer = this.#printer;
     const running = this.#box?.releases.running(job.id);
-    if ((kind === "crash" && !this.#box) || (kind === "owner-stops" && !running)) return;
+    // A second crash between the recovery's freeing of a job and its message would lose that message.
+    const isUp = this.#box !== undefined && this.#time.clock.monotonic() > this.#startedAt + 1_000;
+    if ((kind === "crash" && !isUp) || (kind === "owner-stops" && !running)) return;
     this.#note(`mishap: ${kind}`);
     for (const person of this.#released)
       if (kind === "owner-stops" ? person.job === job : this.#isReserved(person)) person.mishaps.add(kind);

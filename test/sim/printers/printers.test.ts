@@ -62,7 +62,7 @@ test("a job that gets the number of a lost one after a power cut is not charged 
 });
 
 test("after a crash, a job that a raw printer has lost is not charged with the next person's pages", async () => {
-  const lost = { mishaps: [at(1_000, "crash", 12_000), at(1_500, "power-cut", 10_000)] };
+  const lost = { mishaps: [at(1_500, "crash", 11_500), at(2_000, "power-cut", 10_000)] };
   assert.deepEqual(await play(calibrated("port-9100"), lost, { releasedAtMs: 14_000 }), [
     [0, 0],
     [5, 5],
@@ -71,7 +71,7 @@ test("after a crash, a job that a raw printer has lost is not charged with the n
 
 for (const [name, order, sides] of [
   ["its owner stops it at once", { mishaps: [at(1_000, "owner-stops")] }, 5],
-  ["the box crashes before the first page", { mishaps: [at(1_000, "crash", 2_000)] }, 5],
+  ["the box crashes before the first page", { mishaps: [at(1_500, "crash", 2_000)] }, 5],
   ["a jam outlasts the wait", { mishaps: [at(11_500, "jam", 400_000)] }, 5],
   ["a jam follows the first copy", { pages: 2, copies: 2, mishaps: [at(11_500, "jam", 45_000)] }, 4],
 ] as const)
@@ -97,4 +97,10 @@ test("a held job lets the next one pass although the answer to its document was 
     orders,
   });
   assert.match(lines.filter((line) => / page /.test(line)).join(), /^[^,]* page 2\.1 .* page 1\.5 /);
+});
+
+test("a job that vanishes far short of its sheets is not charged whole", async () => {
+  const printer = calibrated("forgets-jobs-as-not-found", "counts-only-sheets", "makes-one-copy");
+  const [[, paid = 0] = []] = await play(printer, { pages: 3, copies: 3 });
+  assert.ok(paid <= 3, `${paid} sides were charged`);
 });

@@ -228,8 +228,8 @@ class JobWatch {
 
   /** Says whether the last reading had the job stopped, or more than a sheet away from its end. */
   #lacksPages(): boolean {
-    const { last, impressions } = this.summary;
-    const counted = impressions.highest ?? 0;
+    const { last, impressions, sheets } = this.summary;
+    const counted = impressions.highest || (sheets.highest ?? 0) * (this.#deps.expected?.duplex ? 2 : 1);
     const { impressions: all = 0, duplex = false } = this.#deps.expected ?? {};
     const isShort = counted > 0 && counted + (duplex ? 2 : 1) < all;
     return isShort || (last !== undefined && isStopped(last));
