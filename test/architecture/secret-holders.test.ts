@@ -26,6 +26,7 @@ const sealingCalls: Readonly<Record<string, readonly string[]>> = {
   "to every box, which prints, reads its printers and delivers its scans": [
     "features/jobs/clouds/clouds.ts", // a person's app password
     "features/printers/printer-accounting.ts",
+    "features/printers/printer-login.ts",
     "features/printers/printer-setup.ts", // SNMP keys
     "features/scans/destinations/preferences.ts",
     "features/scans/scan-setup.ts",

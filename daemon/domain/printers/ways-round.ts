@@ -1,4 +1,5 @@
 // What an operator can do about a printer that does not print, for each reason that the printer or the box gives.
+import { listCauses } from "./state-reasons.ts";
 
 /** Where a printer gives several reasons, the one whose way comes first is the cause. */
 const reasonsByWay = {
@@ -47,10 +48,8 @@ const vagueWays: readonly WayRound[] = ["address", "busy", "off"];
 /** Chooses the reason that tells an operator most. */
 export function chooseCause(reasons: readonly string[]): string | undefined {
   const rankOf = (reason: string): number => {
-    // This only says that the printer has a reason of its own.
-    if (reason === "printer-stopped") return 2 * waysRound.length;
     const way = findWayRound(reason);
     return waysRound.indexOf(way) + (vagueWays.includes(way) ? waysRound.length : 0);
   };
-  return reasons.toSorted((first, second) => rankOf(first) - rankOf(second))[0];
+  return listCauses(reasons).toSorted((first, second) => rankOf(first) - rankOf(second))[0];
 }

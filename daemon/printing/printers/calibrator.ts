@@ -91,9 +91,8 @@ export class Calibrator {
       if (!isFault(error)) throw error;
       log.warn("printer not calibrated", { printer: name, error });
       const obstacles = watcher.obstacles();
-      return {
-        failed: watcher.signal.aborted && obstacles.length > 0 ? obstacles : [error.trouble ?? error.code],
-      };
+      if (watcher.signal.aborted && obstacles.length > 0) return { failed: obstacles };
+      return { failed: [...(error.reasons ?? []), error.trouble ?? error.code] };
     } finally {
       watcher.end();
     }
@@ -195,7 +194,7 @@ async function report(
 const refuseCalibration = (name: PrinterName, reason: string): Refusal =>
   refuse("printer-not-calibrated", { name, reason });
 
-/** Passes over the keywords that have no sentence, such as that of the box's own canceling. */
+/** Passes over the keywords that have no sentence. */
 const causeOf = (reasons: readonly string[]): string =>
   chooseCause(reasons.filter((reason) => reasonSentence("en", reason) !== undefined)) ??
   "calibration-not-finished";

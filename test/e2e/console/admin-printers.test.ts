@@ -122,9 +122,9 @@ test("the console prints a free, logged test page or explains why not, and finds
   assert.equal(printer.paper.length, 1);
   await picture("admin-test-page");
   await accessible();
-  await printer.close();
+  printer.refuseHttp(401, 1_000);
   await button.click();
-  await page.getByText("La page de test n'est pas sortie de hall : elle ne répond pas.").waitFor();
+  await page.getByText(/La page de test n'est pas sortie de hall\s: il lui faut un mot de passe/).waitFor();
   await picture("admin-test-page-refused");
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name: "Retirer" }).click();
@@ -135,12 +135,13 @@ test("the console prints a free, logged test page or explains why not, and finds
   assert.deepEqual(
     lines.map(({ event, facts }) => [event, facts["by"], facts["outcome"]]),
     [
-      ["test page", "odile", "printer-unreachable"],
+      ["test page", "odile", "printer-wants-password"],
       ["test page", "odile", "printed"],
     ],
   );
 
   // The unreachable printer has a new address. Discovery finds it, and it keeps its identity.
+  await printer.close();
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" } });
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri } });
   await moveTo(page, "/admin");

@@ -53,9 +53,12 @@ function setUp(print: Print, announced: Partial<Capabilities> = {}) {
     askedAt: 1,
     ...announced,
   };
-  const script = { print, orders: [] as PrintOrder[] };
+  const script = { print, orders: [] as PrintOrder[], isAsleep: false };
   const device = withFailureEnded(parts, hall, {
-    capabilities: async () => capabilities,
+    capabilities: async () => {
+      script.isAsleep = false;
+      return capabilities;
+    },
     status: async () => ({ state: "idle", reasons: [] }),
     recall: () => assert.fail("nothing is recalled"),
     print: (order, watcher) => {
@@ -75,6 +78,7 @@ function setUp(print: Print, announced: Partial<Capabilities> = {}) {
       addressOf: () => uri,
       condition: (name) => ({ name, state: "idle", reasons: [] }),
       probe: async (printer) => {
+        if (script.isAsleep) throw printerFault("asleep", "later", "printer-unreachable");
         world.must({ name: "report-printer", by: { kind: "box", name: box }, printer, capabilities });
         return capabilities;
       },
@@ -121,6 +125,13 @@ test("a printer that rejects the test pages has failed until it prints a job", a
   script.print = printingWhole;
   await printJob();
   await untilEqual("the failure's end", () => "calibration" in stored(), false);
+});
+
+test("a printer that is asleep is waited for, and its capabilities are then fetched anew", async () => {
+  const { calibrator, script, stored } = setUp(printingWhole, { makeModel: "Sleepy 1" });
+  script.isAsleep = true;
+  assert.equal(await calibrator.calibrate(hall, unattended), undefined);
+  assert.equal(stored().capabilities?.makeModel, "Sleepy 1");
 });
 
 test("a test print whose end the printer does not tell is not said to be unprinted", async () => {
