@@ -1,4 +1,5 @@
 // Builds the text of a notification to a user. Pure.
+import { printedNothingReason } from "#domain/jobs/charges/page-count-evidence.ts";
 import { driverOptions } from "#domain/jobs/driver-file.ts";
 import { asksForAnswer } from "#domain/jobs/job-question.ts";
 import { splitCauses } from "#domain/jobs/print-end.ts";
@@ -154,6 +155,8 @@ function printedSentence(language: Language, message: Message, title: string, am
         ? say(language, "message.order.ready", { title })
         : orderSentence(language, facts, title, amount)) + offer
     );
+  if (facts["causes"] === printedNothingReason)
+    return say(language, "message.uncounted", { title, amount: cost });
   const printed =
     printer === undefined
       ? say(language, "message.printed", { title, n, amount: cost })

@@ -4,6 +4,7 @@ import {
   colorIgnoredReason,
   type Evidence,
   type FinalState,
+  printedNothingReason,
   sidesIgnoredReason,
 } from "./charges/page-count-evidence.ts";
 
@@ -11,7 +12,7 @@ export interface PrintEnd {
   /** `unconfirmed` means that pages may have come out, although the printer counted none. */
   readonly outcome: "printed" | "stopped" | "unconfirmed" | "not-printed";
   /**
-   * For a whole print, the options that the printer ignored. For any other, also why it ended. A job that did not
+   * For a whole print, the options that the printer ignored, or that it counted no page. For any other, also why it ended. A job that did not
    * print always has a cause, unless a person stopped it.
    */
   readonly causes: readonly string[];
@@ -28,7 +29,7 @@ export interface EndedPrint {
 
 const ignoredOptions: readonly string[] = [sidesIgnoredReason, colorIgnoredReason];
 
-export const isIgnoredOption = (reason: string): boolean => ignoredOptions.includes(reason);
+const isIgnoredOption = (reason: string): boolean => ignoredOptions.includes(reason);
 
 /** The cause of an end for which the printer gave none. */
 const causesByFinalState: Readonly<Record<FinalState, string>> = {
@@ -41,7 +42,11 @@ const causesByFinalState: Readonly<Record<FinalState, string>> = {
 export function findPrintEnd({ none, impressions, expected = impressions, evidence }: EndedPrint): PrintEnd {
   const reasons = evidence?.reasons ?? [];
   const ignored = impressions > 0 ? reasons.filter(isIgnoredOption) : [];
-  if (impressions > 0 && impressions >= expected) return { outcome: "printed", causes: ignored };
+  if (impressions > 0 && impressions >= expected)
+    return {
+      outcome: "printed",
+      causes: reasons.includes(printedNothingReason) ? [printedNothingReason] : ignored,
+    };
   const given = listCauses(reasons.filter((reason) => !isIgnoredOption(reason)));
   if (none) return { outcome: "not-printed", causes: given.length > 0 ? given : listUntoldCauses(evidence) };
   return { outcome: impressions > 0 ? "stopped" : "unconfirmed", causes: [...given, ...ignored] };

@@ -30,9 +30,6 @@ export type Habit = NamedHabit | `rejects:${string}`;
 
 export const habitOfRejecting = (format: string): Habit => `rejects:${format.toLowerCase()}`;
 
-export const isNamedHabit = (habit: string): habit is NamedHabit =>
-  (namedHabits as readonly string[]).includes(habit);
-
 /** Lists the formats that a printer rejects, in lower case. */
 export const listRejectedFormats = (habits: readonly Habit[] = []): readonly string[] =>
   habits.flatMap((habit) => /^rejects:(.+)$/.exec(habit)?.[1] ?? []);

@@ -51,7 +51,6 @@ async function playColumn(
 /** The trials in which Quoin charges less than the paper costs, on purpose. They count as wrong charges in its totals. */
 const undercharged: Readonly<Record<string, string>> = {
   "ignores-sides-admitting-it, later": "nobody pays more than the price that was shown",
-  "counts-zero, later": "it looks like a printer that has lost the job",
 };
 
 const isUndercharged = ({ trial, quoin }: Row): boolean =>

@@ -163,10 +163,14 @@ test("a whole print at a printer that forgets its jobs is charged whole, and nee
   assert.deepEqual(await place.habits(), ["forgets-jobs"]);
 });
 
-test("a calibrated printer that completes a job with a count of 0 is not paid", async (t) => {
+test("a calibrated printer that counts 0 is paid without proof, the owner is warned, and twice is a finding", async (t) => {
   const place = await addPlace(t, [], ["counts-zero"]);
-  await place.waitUntilHeldAgain(await place.release());
-  assert.deepEqual([await place.paid(), place.printer.jobs.length], [0, 2]);
+  const { charged, verified, review, evidence } = await place.print();
+  assert.deepEqual([charged, verified, review], [4_000, false, "no-count"]);
+  assert.ok(evidence?.reasons?.includes("printer-printed-nothing"));
+  await place.print();
+  const { findings } = await (await (shared ??= startPricedBox())).client.call("GET /api/v1/findings", {});
+  assert.ok(findings.some(({ sentence }) => /its counter shows no page/.test(sentence)));
 });
 
 test("an old printer's ways of speaking are learnt together", async (t) => {

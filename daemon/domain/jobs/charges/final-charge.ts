@@ -26,7 +26,7 @@ import {
   type Evidence,
   type ExpectedPages,
   judgeEvidence,
-  printedNothingReason,
+  markDoubtfulZero,
   type ReviewReason,
   type Verdict,
 } from "./page-count-evidence.ts";
@@ -199,10 +199,7 @@ export function computeSettlement(
   const expected = expectedPagesOf(asPrinted);
   const { large = 0 } = expected;
   const { verdict: counted, evidence: judged } = judgeBatches(asPrinted, reported, counting);
-  const evidence: Evidence =
-    counted.none && judged.final === "completed"
-      ? { ...judged, final: "aborted", reasons: [printedNothingReason] }
-      : judged;
+  const evidence = isLockedPrint(reservation) ? judged : markDoubtfulZero(judged, counting);
   const interruption = findInterruption(reservation, evidence, counted);
   // A sheet that lacks its back is printed again with the rest, and is paid then.
   const verdict = { ...counted, impressions: interruption?.printed ?? counted.impressions };

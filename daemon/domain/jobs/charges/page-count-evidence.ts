@@ -42,7 +42,7 @@ export const sidesIgnoredReason = "sides-ignored";
 export const colorIgnoredReason = "color-ignored";
 /** The printer took the whole document and went idle, but forgot the job or tells nothing of jobs. */
 export const endUntoldReason = "job-end-untold";
-/** A printer that counts has completed the job without a page. */
+/** A printer that counts has taken the document, and has counted no page. */
 export const printedNothingReason = "printer-printed-nothing";
 
 /** The printer cannot read the document in the format that it was sent. */
@@ -136,24 +136,28 @@ export type ReviewReason =
   | ("no-count" | "more-than-sent" | "fewer-than-sent" | "stopped-without-count")
   | ("printer-lost" | "never-confirmed" | "may-come-out");
 
+const reportsZero = ({ impressions, sheets }: Evidence): boolean =>
+  !impressions && !sheets && (impressions ?? sheets) === 0;
+
 /**
  * Says whether the printer itself has shown that it made no page of a job, calibrated or not: it gave the job back
- * unbegun, or rejected its document or its account at a count of 0. A completed job's count of 0 is believed only if calibration has shown that
- * this counter works.
+ * unbegun, or rejected its document or its account at a count of 0.
  */
 export function madeNoPage(evidence: Evidence, counting: CountingProfile | undefined): boolean {
-  const { final, source, impressions, sheets, reasons = [] } = evidence;
-  if (impressions || sheets) return false;
-  if (final === "canceled" && reasons.includes(heldReason)) return true;
-  if ((impressions ?? sheets) !== 0 || counting === "none") return false;
-  if (final === "aborted")
-    return reasons.some((reason) => reason === rejectedReason || reason.startsWith("account-"));
-  // With `queued-in-device`, a gateway says that it knows nothing of the job's end (RFC 8011 §5.3.8).
-  const isCounted =
-    (source === "ipp" || source === "pjl") &&
-    counting?.source === source &&
-    !reasons.includes("queued-in-device");
-  return final === "completed" && isCounted;
+  const { final, impressions, sheets, reasons = [] } = evidence;
+  if (final === "canceled") return !impressions && !sheets && reasons.includes(heldReason);
+  const isRefused = reasons.some((reason) => reason === rejectedReason || reason.startsWith("account-"));
+  return final === "aborted" && isRefused && reportsZero(evidence) && counting !== "none";
+}
+
+/**
+ * Marks a job that was completed with a count of 0, although calibration has shown that this counter works. The job
+ * may be lost or the counter broken, so it is charged like any without a count, and its owner is told.
+ */
+export function markDoubtfulZero(evidence: Evidence, counting: CountingProfile | undefined): Evidence {
+  const isProven = typeof counting === "object" && counting.source === evidence.source;
+  const isDoubtful = isProven && evidence.final === "completed" && reportsZero(evidence);
+  return isDoubtful ? withReasons(evidence, [printedNothingReason]) : evidence;
 }
 
 /**

@@ -1,4 +1,5 @@
 // Finds the printers that answer, but failed their last two prints. It follows from the ledger alone.
+import { printedNothingReason } from "#domain/jobs/charges/page-count-evidence.ts";
 import { splitCauses } from "#domain/jobs/print-end.ts";
 import type { AttemptRow, JobRow } from "#domain/money/ledger.ts";
 import { isPrinterStalled } from "#domain/printers/pool.ts";
@@ -56,15 +57,21 @@ function checkPrinter(
 
 /** Lists the causes of each print that the printer has failed since it last completed one, newest first. */
 function listFailures(rows: readonly (JobRow | AttemptRow)[]): string[][] {
-  const completed = rows.findIndex((row) => row.kind === "job" && row.ended === "completed");
+  const completed = rows.findIndex(
+    (row) => row.kind === "job" && row.ended === "completed" && !isUncounted(row),
+  );
   return (completed < 0 ? rows : rows.slice(0, completed))
     .map(listCausesOfFailure)
     .filter((causes) => causes.length > 0 && !causes.some((cause) => otherCauses.test(cause)));
 }
 
+const isUncounted = ({ ended, evidence }: JobRow): boolean =>
+  ended === "completed" && evidence?.reasons?.includes(printedNothingReason) === true;
+
 function listCausesOfFailure(row: JobRow | AttemptRow): string[] {
   const causes = listCauses(splitCauses(row.reason));
   if (row.kind === "attempt") return causes;
+  if (isUncounted(row)) return [printedNothingReason];
   if (row.ended !== "aborted" || row.evidence?.stoppedBy) return [];
   return causes.length === 0 && row.evidence?.final === "aborted" ? ["aborted-by-system"] : causes;
 }

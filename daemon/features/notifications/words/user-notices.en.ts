@@ -8,6 +8,7 @@ export const messages = {
     one: "“{title}” was printed at {printer}: {n} page[[, {amount}]].",
     other: "“{title}” was printed at {printer}: {n} pages[[, {amount}]].",
   },
+  "message.uncounted": "“{title}” went to the printer[[, {amount}]]. If nothing came out, ask for a refund.",
   "message.cost.none": "at no cost to you",
   "message.offered": { one: "{n} page was offered.", other: "{n} pages were offered." },
   "message.stopped": {

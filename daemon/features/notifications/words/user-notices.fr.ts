@@ -12,6 +12,8 @@ export const messages: Translation<typeof english> = {
     one: "« {title} » est imprimé à {printer} : {n} page[[, {amount}]].",
     other: "« {title} » est imprimé à {printer} : {n} pages[[, {amount}]].",
   },
+  "message.uncounted":
+    "« {title} » est parti à l'imprimante[[, {amount}]]. Si rien n'est sorti, demandez un remboursement.",
   "message.cost.none": "sans frais pour vous",
   "message.offered": { one: "{n} page offerte.", other: "{n} pages offertes." },
   "message.stopped": {

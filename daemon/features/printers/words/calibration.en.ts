@@ -31,7 +31,7 @@ export const calibration = {
   "calibration.way.password": "Enter its user and password in the printer's settings.",
   "calibration.way.account": "Enter an accounting code in the printer's settings.",
   "calibration.way.uncounted":
-    "If pages did come out, they were free: calibrate it again. Otherwise choose another format on its page.",
+    "If pages did come out, calibrate it again. Otherwise refund them, and choose another format on its page.",
   "calibration.way.panel": "Turn off held or secure printing on the printer.",
   "calibration.way.format": "Choose another format on its page, or try port 9100 (socket://).",
   "calibration.way.address": "Try another address, such as port 9100 (socket://).",

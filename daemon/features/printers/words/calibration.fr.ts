@@ -34,7 +34,7 @@ export const calibration: Translation<typeof english> = {
   "calibration.way.password": "Saisissez son utilisateur et son mot de passe dans ses réglages.",
   "calibration.way.account": "Saisissez un code de comptabilité dans ses réglages.",
   "calibration.way.uncounted":
-    "Si des pages sont sorties, elles n'ont pas été débitées : étalonnez-la de nouveau. Sinon, choisissez un autre format sur sa fiche.",
+    "Si des pages sont sorties, étalonnez-la de nouveau. Sinon, remboursez-les et choisissez un autre format sur sa fiche.",
   "calibration.way.panel": "Désactivez l'impression retenue ou sécurisée sur l'imprimante.",
   "calibration.way.format": "Choisissez un autre format sur sa fiche, ou essayez le port 9100 (socket://).",
   "calibration.way.address": "Essayez une autre adresse, par exemple le port 9100 (socket://).",

@@ -9,7 +9,7 @@ import { defaultDeletionReason, hasStrength, type Job } from "#domain/jobs/job.t
 import { isLatePages } from "#domain/jobs/job-parts.ts";
 import { countSides } from "#domain/jobs/options/output-order.ts";
 import { encodeSizeChanges, type SizeChange } from "#domain/jobs/paper/size-change.ts";
-import { findPrintEnd, isIgnoredOption, joinCauses } from "#domain/jobs/print-end.ts";
+import { findPrintEnd, joinCauses } from "#domain/jobs/print-end.ts";
 import type { Attribution } from "#domain/limits/quota-usage.ts";
 import type { Actor, JobReport, JobRow, Row } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
@@ -256,8 +256,8 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
     const late = isLatePages(id) ? { late: 1 } : undefined;
     const releaser = toReleaserFacts(view, owner, ending);
-    const hasIgnoredOption = end?.causes.some(isIgnoredOption);
-    const isNews = wasChosen || wasSentAgain || loss || late || releaser?.["releasedBy"] || hasIgnoredOption;
+    const isNotAsAsked = end?.outcome === "printed" && why !== undefined;
+    const isNews = wasChosen || wasSentAgain || loss || late || releaser?.["releasedBy"] || isNotAsAsked;
     const notify = isNews ? notifyUserAlways : notifyUser;
     if (end?.outcome === "printed")
       notify(view, owner, "printed", {

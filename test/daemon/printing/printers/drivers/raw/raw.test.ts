@@ -2,7 +2,7 @@
 // really printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { judgeEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import { judgeEvidence, markDoubtfulZero } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
 import { createRawPrinter } from "#printing/printers/drivers/raw/raw.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -118,18 +118,16 @@ test("a document that the printer discards is not reported as printed", async (t
   });
 });
 
-test("a job that a calibrated printer ends without a page costs nothing, unless it waits there for a PIN", async (t) => {
+test("a job that a calibrated printer completes without a page is in doubt, unless it waits there for a PIN", async (t) => {
   const { device } = await start(t, { pages: 0 });
   const counting = { perCopy: false, countsBlankBacks: false, calibratedAt: 1, source: "pjl" } as const;
-  const order = buildPrintOrder(2);
-  const judge = async (more: Partial<PrintOrder>) =>
-    judgeEvidence(
-      await device.print({ ...order, ...more }, createRecordingWatcher()),
-      order.expected,
+  const listReasons = async (more: Partial<PrintOrder>) =>
+    markDoubtfulZero(
+      await device.print({ ...buildPrintOrder(2), ...more }, createRecordingWatcher()),
       counting,
-    );
-  assert.deepEqual(await judge({}), { impressions: 0, verified: true, none: true });
-  assert.equal((await judge({ original: { locked: true } })).impressions, 2);
+    ).reasons;
+  assert.deepEqual(await listReasons({}), ["printer-printed-nothing"]);
+  assert.equal(await listReasons({ original: { locked: true } }), undefined);
 });
 
 test("a job on a printer with no back channel is charged as sent and marked unverified", async (t) => {
