@@ -142,6 +142,8 @@ class JobWatch {
   summary: ReadingSummary;
   /** When the job's state or its count last changed. */
   movedAt: number;
+  readonly #startedAt: number;
+  #readAt: number;
   #answeredAt: number;
   #isHeld = false;
   /** Set while the printer tells nothing of the job. */
@@ -153,7 +155,7 @@ class JobWatch {
     this.#deps = deps;
     this.#signal = signal;
     this.summary = initial;
-    this.movedAt = this.#answeredAt = deps.clock.monotonic();
+    this.movedAt = this.#startedAt = this.#readAt = this.#answeredAt = deps.clock.monotonic();
   }
 
   /** Takes in one poll. Returns how the job has ended, or else reports its progress. */
@@ -180,6 +182,7 @@ class JobWatch {
     const { view, isLocked, habits } = this.#deps;
     const before = this.summary;
     this.summary = addReading(before, reading);
+    this.#readAt = now;
     this.#hasBeenAway = false;
     if (reading.state !== before.last?.state || hasRisen(before, this.summary)) {
       this.movedAt = now;
@@ -209,7 +212,7 @@ class JobWatch {
     const { view, habits } = this.#deps;
     this.#untold ??= { since: now, idleSince: now, hasWorked: this.summary.hasBegun };
     const untold = this.#untold;
-    const isLost = this.#hasBeenAway || this.#isHeld || !view.hasDocument || this.#lacksPages();
+    const isLost = this.#hasBeenAway || this.#isHeld || !view.hasDocument || this.#lacksPages(untold.since);
     if (sighting === "gone" && isLost) return now - untold.since >= goneMs ? { final: "unknown" } : undefined;
     const status = await this.#askStatus();
     // What the printer works on after a job that it has forgotten is somebody else's.
@@ -226,12 +229,13 @@ class JobWatch {
     return { final: "completed" };
   }
 
-  /** Says whether the last reading had the job stopped, or more than a sheet away from its end. */
-  #lacksPages(): boolean {
+  /** Says whether the last reading had the job stopped, or too far from its end to have reached it by `endedAt`. */
+  #lacksPages(endedAt: number): boolean {
     const { last, impressions, sheets } = this.summary;
     const counted = impressions.highest || (sheets.highest ?? 0) * (this.#deps.expected?.duplex ? 2 : 1);
     const { impressions: all = 0, duplex = false } = this.#deps.expected ?? {};
-    const isShort = counted > 0 && counted + (duplex ? 2 : 1) < all;
+    const atItsPace = (counted * (endedAt - this.#readAt)) / Math.max(1, this.#readAt - this.#startedAt);
+    const isShort = counted > 0 && counted + (duplex ? 2 : 1) + Math.floor(atItsPace) < all;
     return isShort || (last !== undefined && isStopped(last));
   }
 
