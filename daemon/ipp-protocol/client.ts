@@ -125,7 +125,11 @@ export async function sendIppRequest(
 function meetDemand(call: Call, { status, challenge = "" }: HttpAnswer, options: IppCallOptions): boolean {
   const { habits } = call;
   if (status === 426 && !call.isEncrypted) call.isEncrypted = true;
-  else if (status === 401 && !call.hasMetChallenge && options.login?.noteChallenge(challenge))
+  else if (
+    status === 401 &&
+    !call.hasMetChallenge &&
+    options.login?.noteChallenge(challenge, call.isEncrypted)
+  )
     call.hasMetChallenge = true;
   else if (status === 417 && expectsContinue(call, options)) habits.learn("no-expect");
   else if (refusalsOfChunks.includes(status) && options.documentBytes && !habits.has("no-chunks"))
@@ -191,7 +195,7 @@ function buildHeaders(
       ? { "transfer-encoding": "chunked" }
       : { "content-length": headBytes + bodyBytes }),
     ...(expectsContinue(call, options) ? { expect: "100-continue" } : {}),
-    ...defined({ authorization: login?.authorize(call.target.path) }),
+    ...defined({ authorization: login?.authorize(call.target.path, call.isEncrypted) }),
   };
 }
 

@@ -38,6 +38,7 @@ const hashOf = (fields: ReadonlyMap<string, string>): string | undefined =>
 export class HttpLogin {
   readonly #credentials: Credentials;
   #challenge: Challenge | undefined;
+  #wasAskedEncrypted = false;
   #uses = 0;
 
   constructor(credentials: Credentials) {
@@ -45,14 +46,16 @@ export class HttpLogin {
   }
 
   /** Notes a challenge. Returns false if it is of a kind that cannot be answered, such as Kerberos. */
-  noteChallenge(header: string): boolean {
+  noteChallenge(header: string, isEncrypted = false): boolean {
+    this.#wasAskedEncrypted = isEncrypted;
     this.#challenge = chooseChallenge(header);
     this.#uses = 0;
     return this.#challenge !== undefined;
   }
 
-  /** Returns the `Authorization` header for a POST, or undefined if the printer has not asked for one. */
-  authorize(path: string): string | undefined {
+  /** Returns the `Authorization` header for a POST, or undefined if the printer has not asked on such a line. */
+  authorize(path: string, isEncrypted = false): string | undefined {
+    if (this.#wasAskedEncrypted && !isEncrypted) return undefined;
     const { user, password } = this.#credentials;
     if (this.#challenge === "basic") return `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}`;
     return this.#challenge && this.#answerDigest(this.#challenge, path);

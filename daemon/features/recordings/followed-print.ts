@@ -1,5 +1,9 @@
 // Follows one print, judges whether it failed, and describes it without the document and its owner.
-import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
+import {
+  type Evidence,
+  markDoubtfulZero,
+  printedNothingReason,
+} from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import { isSuccess, operations } from "#ipp-protocol/codes.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
@@ -23,7 +27,7 @@ const isRefusalOfJob = (exchange: IppExchange | LineExchange): boolean =>
     ? jobOperations.includes(exchange.request.code) && !(exchange.answer && isSuccess(exchange.answer.code))
     : typeof exchange.received === "number" && exchange.received !== 0;
 
-export type FollowedPrinter = Pick<Printer, "uri" | "habits" | "format" | "login" | "identity">;
+export type FollowedPrinter = Pick<Printer, "uri" | "habits" | "format" | "login" | "identity" | "evidence">;
 
 /** A person may yet say that the pages of a `calibration` did not come out. */
 export type PrintKind = "unfinished" | "sent-again" | "calibration";
@@ -32,8 +36,10 @@ function judgePrint(
   order: PrintOrder,
   evidence: Evidence | undefined,
   wasRefused: boolean,
+  profile: Printer["evidence"],
 ): PrintKind | undefined {
   if (evidence?.final !== "completed") return "unfinished";
+  if (markDoubtfulZero(evidence, profile).reasons?.includes(printedNothingReason)) return "unfinished";
   if (wasRefused) return "sent-again";
   return order.reference.startsWith("calibration.") ? "calibration" : undefined;
 }
@@ -41,7 +47,7 @@ function judgePrint(
 /** Calls `keep` at the print's end, unless it was an ordinary one that went well. */
 export function followPrint(
   clock: Clock,
-  { habits, format, login, identity }: FollowedPrinter,
+  { habits, format, login, identity, evidence: profile }: FollowedPrinter,
   order: PrintOrder,
   signal: AbortSignal,
   keep: (kind: PrintKind, describe: () => FailedPrint) => void,
@@ -66,7 +72,7 @@ export function followPrint(
     },
     end({ evidence, error }) {
       signal.removeEventListener("abort", noteStop);
-      const kind = judgePrint(order, evidence, wasRefused);
+      const kind = judgePrint(order, evidence, wasRefused, profile);
       if (kind === undefined) return;
       const at = clock.now();
       keep(kind, () => {

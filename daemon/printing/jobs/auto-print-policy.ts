@@ -2,7 +2,7 @@
 import type { Accounting } from "#accounting.ts";
 import { networkAllows } from "#domain/access/place-networks.ts";
 import type { JobId } from "#domain/ids.ts";
-import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
+import { isKeptAsRepeat, printsWithoutCard } from "#domain/jobs/automatic-print.ts";
 import { isInHoldPeriod } from "#domain/jobs/hold-until.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { causesOfQuestion } from "#domain/jobs/job-question.ts";
@@ -39,17 +39,16 @@ export const mayAutoPrint = (deps: AutoPrintDeps, job: Job): boolean =>
   !isLastingRefusal(causesOfQuestion(job.question));
 
 export const isHeldAsDuplicate = (deps: AutoPrintDeps, job: Job): boolean =>
-  isSentTwice(job) && modeOf(deps, job) === "direct";
+  isKeptAsRepeat(job, modeOf(deps, job));
 
 /** Says whether a job's sender expects it to print without a card, and now. */
 export function isMeantToPrint(deps: AutoPrintDeps, job: Job): boolean {
-  const mode = modeOf(deps, job);
+  const { user } = job.sender;
+  const owner = user && deps.accounting.query({ name: "user", id: user });
   const untried = job.attempt === 0 || job.unsent === true;
-  const isAutomatic = mode === "tracked" || (mode === "direct" && !isManualRelease(deps, job));
-  const held =
-    job.heldByClient || job.pin !== undefined || !isTimeFor(deps, job) || deps.isLeaving?.(job.id) === true;
-  const isReady = isHeld(job) && !held && !job.isReprint && untried && job.document?.facts !== undefined;
-  return isAutomatic && isReady && !isUploadedFromAfar(deps, job);
+  const held = !isTimeFor(deps, job) || deps.isLeaving?.(job.id) === true;
+  const isReady = isHeld(job) && !held && untried && job.document?.facts !== undefined;
+  return printsWithoutCard(job, modeOf(deps, job), owner) && isReady && !isUploadedFromAfar(deps, job);
 }
 
 /** Says whether the job was uploaded from a network that allows sending, but not printing. */
@@ -58,14 +57,6 @@ export const isUploadedFromAfar = (
   { source, sender: { address } }: Job,
 ): boolean =>
   source === "portal" && !networkAllows(accounting.query({ name: "client-network", address }), "print");
-
-/** Says whether the job's owner has chosen to release all jobs manually. */
-function isManualRelease(deps: AutoPrintDeps, { sender }: Job): boolean {
-  return (
-    sender.user !== undefined &&
-    deps.accounting.query({ name: "user", id: sender.user })?.release === "manual"
-  );
-}
 
 /**
  * Says whether the box may print the job automatically at a later time, such as after a restart, rather

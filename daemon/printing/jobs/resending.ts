@@ -31,10 +31,10 @@ export function keepFault(error: unknown): Fault {
 export function withResending(deps: ResendingDeps, deliver: Deliver): Deliver {
   const { accounting, habits } = deps;
   /**
-   * The formats in which each printer's last document came out. One rejection after that may be the document's
-   * fault, and is no habit yet.
+   * Whether each printer's last document in a format came out. One rejection after that, or after a calibration, may
+   * be the document's fault, and is no habit yet.
    */
-  const proven = new Set<`${PrinterName} ${Habit}`>();
+  const cameOut = new Map<`${PrinterName} ${Habit}`, boolean>();
   return async (order, job, reservation, controls) => {
     if (reservation.original) return deliver(order, job, reservation, controls);
     const { printer } = reservation;
@@ -52,21 +52,26 @@ export function withResending(deps: ResendingDeps, deliver: Deliver): Deliver {
       const isRejected = isRejection(outcome) && !hasPages;
       if (isRejected) rejected.push(rejecting);
       const known = [...habits.of(printer), ...rejected];
+      const counting = countingOf(accounting.query({ name: "printer", printer }));
       const isWithoutPage =
         outcome instanceof Fault
           ? isRejected || outcome.trouble === "printer-cannot"
-          : isRejected && madeNoPage(outcome, countingOf(accounting.query({ name: "printer", printer })));
+          : isRejected && madeNoPage(outcome, counting);
       const goesAgain =
         isWithoutPage &&
         !controls.signal.aborted &&
         known.some((habit) => !followed.includes(habit)) &&
         hasOtherWay(deps, reservation, order.format, { known, rejected });
-      if (isRejected && !(proven.delete(`${printer} ${rejecting}`) && goesAgain))
-        await habits.learn(printer, [rejecting]);
+      const key = `${printer} ${rejecting}` as const;
+      if (isRejected) {
+        const mayBeTheDocument = goesAgain && (cameOut.get(key) ?? counting !== undefined);
+        cameOut.set(key, false);
+        if (!mayBeTheDocument) await habits.learn(printer, [rejecting]);
+      }
       if (goesAgain) continue;
       if (outcome instanceof Fault) throw outcome;
       if (outcome.final === "completed") {
-        proven.add(`${printer} ${rejecting}`);
+        cameOut.set(key, true);
         void habits.forget(printer, [rejecting]);
       }
       return outcome;

@@ -11,6 +11,7 @@ import {
   type PrintedTest,
 } from "#domain/printers/calibration-record.ts";
 import { toOwnHost } from "#domain/printers/metered-device.ts";
+import type { Habit } from "#domain/printers/printer-habits.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
 import { chooseCause } from "#domain/printers/ways-round.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
@@ -118,7 +119,10 @@ export class Calibrator {
       return outcome;
     } finally {
       // Only paper shows that a printer obeys an option now, and prices rest on these habits.
-      if (!outcome || !("printed" in outcome)) await monitor.habits.learn(name, ignoredOptions);
+      const printed = outcome && "printed" in outcome ? outcome.printed : undefined;
+      const isUntried = (habit: Habit): boolean =>
+        !printed || (habit === "ignores-black" && !printed.hasBlackSheet);
+      await monitor.habits.learn(name, ignoredOptions.filter(isUntried));
     }
   }
 
@@ -158,8 +162,13 @@ export class Calibrator {
   }
 
   async #fail(name: PrinterName, failure: string): Promise<Refusal> {
-    if (!causesBesideThePrinter.includes(failure))
-      await report(this.#deps, name, { calibration: { at: this.#deps.clock.now(), failure } });
+    const { accounting, clock } = this.#deps;
+    const { uri = "", calibration: before } = accounting.query({ name: "printer", printer: name }) ?? {};
+    const calibration = { at: clock.now(), failure };
+    // What a person saw stands until a calibration succeeds. No box ever prints at a printer that is only counted.
+    const isKept = isContradicted(before) && !isContradicted(calibration);
+    if (!isKept && !uri.startsWith("counted:") && !causesBesideThePrinter.includes(failure))
+      await report(this.#deps, name, { calibration });
     return refuseCalibration(name, failure);
   }
 }

@@ -57,7 +57,7 @@ export const portal = {
   "portal.history.which.printed": "Printed",
   "portal.history.which.not": "Not printed",
   "portal.history.stopped": "Interrupted: {reasons}.",
-  "portal.history.otherwise": "The printer ignored an option: {reasons}.",
+  "portal.history.otherwise": "Printer: {reasons}.",
   "portal.history.too-late": "expired",
   "portal.history.balance": "credit {amount}",
   "portal.history.file": "my-account",

@@ -60,7 +60,7 @@ export const portal: Translation<typeof english> = {
   "portal.history.which.printed": "Imprimés",
   "portal.history.which.not": "Non imprimés",
   "portal.history.stopped": "Interrompu : {reasons}.",
-  "portal.history.otherwise": "L'imprimante a ignoré une option : {reasons}.",
+  "portal.history.otherwise": "Imprimante : {reasons}.",
   "portal.history.too-late": "expiré",
   "portal.history.balance": "crédit {amount}",
   "portal.history.file": "mon-compte",

@@ -15,6 +15,15 @@ test("no password is sent before the printer asks, or in answer to a scheme that
   assert.deepEqual([login.noteChallenge("Negotiate"), login.authorize("/ipp/print")], [false, undefined]);
 });
 
+test("a password that was asked for over TLS is not sent in clear", () => {
+  const login = new HttpLogin(printerLogin);
+  login.noteChallenge('Basic realm="printer"', true);
+  assert.deepEqual(
+    [login.authorize("/", false), login.authorize("/", true)?.split(" ")[0]],
+    [undefined, "Basic"],
+  );
+});
+
 test("of the schemes that a printer offers, Digest is chosen, which does not show the password", () => {
   const login = new HttpLogin(printerLogin);
   login.noteChallenge('Basic realm="a, Digest", Digest realm="b", nonce="n", algorithm=SHA-256, qop="auth"');

@@ -147,6 +147,6 @@ test("a job that the printer holds is shown as waiting, and one that came out on
   await kiosk.showsAgain("Imprimé, mais pas comme demandé", "one-sided-1280");
   await tab(page, "portal.history").click();
   await page.getByText("Essay", { exact: true }).first().click();
-  await page.getByText(/a ignoré une option.*elle n'a imprimé qu'en recto/).waitFor();
+  await page.getByText(/Imprimante.*elle n'a imprimé qu'en recto/).waitFor();
   await picture("portal-one-sided-390");
 });

@@ -90,7 +90,9 @@ function ResultSummary({ screen }: { readonly screen: ResultState }) {
       sum + (each.waits || isOutcomeUnknown(each) || isComplete(each) ? 0 : (each.refunded ?? 0)),
     0,
   );
-  const completeKey = ended.every(isAsAsked) ? "kiosk.result" : "kiosk.result.otherwise";
+  const isUncounted = ended.some(({ reasons }) => reasons?.includes("printer-printed-nothing"));
+  const otherwiseKey = isUncounted ? "kiosk.result.uncounted" : "kiosk.result.otherwise";
+  const completeKey = ended.every(isAsAsked) ? "kiosk.result" : otherwiseKey;
   const printedNothing = impressions === 0 && charged === 0;
   return (
     <>

@@ -100,6 +100,7 @@ export const kiosk = {
   "kiosk.result": "Done",
   "kiosk.result.not": "Not everything was printed",
   "kiosk.result.otherwise": "Printed, but not as you asked",
+  "kiosk.result.uncounted": "If nothing came out, ask for a refund",
   "kiosk.result.pages": { one: "{n} page printed", other: "{n} pages printed" },
   "kiosk.result.list": "My list",
 

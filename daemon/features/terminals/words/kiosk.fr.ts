@@ -103,6 +103,7 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.result": "Terminé",
   "kiosk.result.not": "Tout n'a pas été imprimé",
   "kiosk.result.otherwise": "Imprimé, mais pas comme demandé",
+  "kiosk.result.uncounted": "Si rien n'est sorti, demandez un remboursement",
   "kiosk.result.pages": { one: "{n} page imprimée", other: "{n} pages imprimées" },
   "kiosk.result.list": "Ma liste",
 

@@ -1,6 +1,7 @@
 // Puts a job back among the held ones after a release that printed nothing, and tells its owner why.
 import { isSameActor, isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
+import { isKeptAsRepeat, printsWithoutCard } from "#domain/jobs/automatic-print.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
 import { hasStrength, type Job, waitingReasons } from "#domain/jobs/job.ts";
@@ -33,8 +34,19 @@ export function holdAgain(view: View, job: Job, reservation: Reservation, releas
   const hasOtherPrinters = queue !== undefined && isPool(queue);
   const mayRetry = release.mayRetry && (hasOtherPrinters || !isLastingRefusal(causes));
   // Whoever answers a job's question expects it to print as if they had not been asked.
-  const isAutomatic = queue !== undefined && queue.mode !== "pull" && hasStrength(strength, "bound");
-  const isAnswered = mayRetry && by.kind === "user" && question !== undefined && isAutomatic;
+  const isAutomatic =
+    queue !== undefined &&
+    hasStrength(strength, "bound") &&
+    printsWithoutCard(job, queue.mode, ownerOfJob(view, job));
+  // A job that was already left to its owner after a failure stays theirs.
+  const wasAsked = question?.refused !== "job-waited-too-long" || causesOfQuestion(question).length === 0;
+  const isAnswered =
+    mayRetry &&
+    by.kind === "user" &&
+    question !== undefined &&
+    wasAsked &&
+    isAutomatic &&
+    !isKeptAsRepeat(job, queue.mode);
   // The box would not retry at a printer outside the queue, but at the one that they turned down.
   const isRetried = (mayRetry && by.kind === "box") || (isAnswered && queue.printers.includes(printer));
   // A pool goes on to its next printer, and tells the owner if none is left.

@@ -114,6 +114,21 @@ test("the box's retries bring one message, which goes when the job prints", asyn
   assert.deepEqual([it.still(), listMessages(it)], [undefined, []]);
 });
 
+test("a job that was left to its owner is never promised an automatic retry", async () => {
+  const { it, arrivals, release } = await sendLetter("direct", [
+    abortedFor(),
+    printerOffFault,
+    onePagePrinted,
+  ]);
+  await release();
+  await it.live(arrivals, 2 * minute);
+  assert.equal(it.tried.length, 2);
+  assert.match(
+    listMessages(it).join("|"),
+    /^[^|]*it does not answer\. Nothing was charged\. Print it again[^|]*$/,
+  );
+});
+
 test("a direct job that is given up at a busy printer keeps that cause", async () => {
   const { it, arrivals } = await sendLetter("direct", [printerFault("0x507", "later", "printer-busy")]);
   await it.live(arrivals, 11 * minute);
