@@ -19,7 +19,8 @@ function makeCertificate(serial: number): { key: string; cert: string } {
   certificate.validity = { notBefore: new Date(Date.UTC(2020, 0)), notAfter: new Date(Date.UTC(2049, 0)) };
   certificate.setSubject(name);
   certificate.setIssuer(name);
-  certificate.sign(signer, forge.md.sha256.create());
+  const { md: digests } = forge;
+  certificate.sign(signer, digests.sha256.create());
   return { key, cert: forge.pki.certificateToPem(certificate) };
 }
 

@@ -71,7 +71,8 @@ function connectToMachine(machine: Machine, crashed: AbortSignal) {
     } satisfies Clock,
     accounting: partial<Accounting>({
       execute: (command) => write(() => accounting.execute(command)),
-      query: (query) => (query.name === "engines" ? (["ghostscript"] as never) : accounting.query(query)),
+      query: ((query: Parameters<Accounting["query"]>[0]) =>
+        query.name === "engines" ? ["ghostscript"] : accounting.query(query)) as Accounting["query"],
     }),
     spool: {
       read: async function* (id: JobId) {

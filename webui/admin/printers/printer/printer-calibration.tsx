@@ -70,7 +70,9 @@ export function PrinterCalibration({ printer, calibrating: { print, answer } }: 
     <OpenQuestions key={calibration.at} calibration={calibration} print={print} answer={answer} />
   ) : needsCalibration(printer) ? (
     <Step title={say("calibration.invite")} hint={say("calibration.invite.hint")}>
-      <Button onClick={() => print.mutate()}>{say("admin.printer.calibrate")}</Button>
+      <Button variant="default" onClick={() => print.mutate()}>
+        {say("admin.printer.calibrate")}
+      </Button>
     </Step>
   ) : (
     (print.isSuccess || answer.isSuccess) && (

@@ -72,7 +72,7 @@ test("probing distinguishes a device that is not a printer from one that does no
   const { port } = web.address() as { port: number };
   const probed = (await discovery.at(`127.0.0.1:${port}`)) ?? [];
   assert.ok(probed.length > 2 && probed.every(({ printer }) => printer === undefined));
-  assert.ok(probed.some(({ trouble }) => trouble === "printer-refuses"));
+  assert.ok(probed.some(({ trouble }) => trouble === "printer-not-there"));
   const closed = once(web, "close");
   web.close();
   await closed;
