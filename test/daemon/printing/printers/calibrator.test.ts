@@ -195,6 +195,8 @@ test("calibrating again forgets the habits, but a failure keeps the ignored opti
   assert.deepEqual([stored().habits, stored().evidence], [["ignores-black"], evidence]);
   script.print = printingWhole;
   await calibrator.calibrate(hall, unattended);
+  assert.deepEqual(stored().habits, ["ignores-black"], "no sheet has tried black again");
+  await calibrator.calibrate(hall, attended);
   assert.deepEqual([stored().habits, stored().calibration?.failure], [undefined, undefined]);
 });
 
