@@ -6,18 +6,15 @@
 import {
   type Allowance,
   computeAllowanceIncrease,
-  computeBudgetAllowanceIncrease,
   outstandingAllowance,
 } from "#domain/boxes/offline-allowance.ts";
 import { type AccountId, type BoxId, isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
 import type { Hold } from "#domain/jobs/charges/reservation.ts";
-import type { Budget } from "#domain/limits/budget.ts";
 import { isBudgetAccount, toBudgetName } from "#domain/limits/purse.ts";
-import { computeQuotaAllowanceIncrease, isQuotaAccount } from "#domain/limits/quota.ts";
-import { availableCredit } from "#domain/money/account.ts";
+import { isQuotaAccount } from "#domain/limits/quota.ts";
+import { type Account, availableCredit } from "#domain/money/account.ts";
 import { listExpiredGrants, sumOfGrants } from "#domain/money/grant.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
-import type { User } from "#domain/people/user.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import {
@@ -27,11 +24,10 @@ import {
   shareLimitOf,
 } from "#state/limits/remaining-quota.ts";
 import { activityOf } from "#state/money/activities.ts";
-import { currentBudgetAccount } from "#state/money/budgets.ts";
-import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { listLikelyBudgets } from "#state/money/purse-choice.ts";
+import { readBudget, readPurse } from "#state/money/purse-funds.ts";
 import { type Key, keys, type RecordOf } from "#state/storage/keys.ts";
-import type { View } from "#state/storage/transaction-view.ts";
+import type { DatedReader } from "#state/storage/transaction-view.ts";
 import { BudgetUse, budgetUseWindowMs } from "./budget-use.ts";
 import { type Copy, type Online, type ReadText, readEpoch } from "./cluster-interface.ts";
 import type { LocalCredit } from "./local-credit.ts";
@@ -106,47 +102,29 @@ export class AllowanceKeeper {
    * of their credit, budgets and quota for this box.
    */
   here(user: UserId): void {
-    const { today, overlay, localCredit, executor, wanted } = this.#parts;
-    const records = toRecordReader(overlay.read);
-    const account = computeCurrentCredit(records, user, today())?.account;
-    if (account?.limited && this.#mayRequest(account.id)) {
-      const heldJobsPrice = wanted(user);
-      const free = money(Math.max(0, availableCredit(account)));
-      const there = localCredit.available(account.id, executor.own);
-      if (computeAllowanceIncrease({ free, there, wanted: heldJobsPrice }) > 0)
-        void this.#exclusive(account.id, () => this.#requestAllowance(account.id, heldJobsPrice));
-    }
+    const { clock, today, overlay, wanted } = this.#parts;
+    const records = toRecordReader(overlay.read, today());
+    this.#requestMore(readPurse(records, user)?.payable, () => wanted(user));
     const person = records.get(keys.user(user));
     if (!person) return;
     const activity = activityOf(records, person, person.lastActivity) ?? person.activities?.at(0);
     const budgets = listLikelyBudgets(records, person, activity);
-    this.#requestBudgets(records, person, budgets);
+    for (const { payable } of budgets.map((budget) => readBudget(records, budget)))
+      this.#requestMore(payable, () =>
+        money(wanted(user) + this.#budgetUse.of(payable.id, clock.monotonic())),
+      );
     const shares = budgets.flatMap(({ owner }) => shareLimitOf(records, user, toBudgetName(owner)) ?? []);
-    for (const { owner, ...limit } of [...quotaLimitsFor(records, person, activity), ...shares]) {
-      const quota = quotaAccountOf(records, today(), owner, limit);
-      if (!this.#mayRequest(quota.id)) continue;
-      const part = {
-        free: Math.max(0, availableCredit(quota)),
-        there: localCredit.available(quota.id, executor.own),
-      };
-      if (computeQuotaAllowanceIncrease(quota, part) > 0)
-        void this.#exclusive(quota.id, () => this.#requestAllowance(quota.id, zero));
-    }
+    for (const { owner, ...limit } of [...quotaLimitsFor(records, person, activity), ...shares])
+      this.#requestMore(quotaAccountOf(records, records.today, owner, limit), noWaitingJobs);
   }
 
-  #requestBudgets(records: Pick<View, "get">, user: User, budgets: readonly Budget[]): void {
-    const { clock, today, localCredit, executor } = this.#parts;
-    for (const budget of budgets) {
-      const account = currentBudgetAccount(records, budget, today());
-      if (!account.limited || !this.#mayRequest(account.id)) continue;
-      const need = {
-        free: money(Math.max(0, availableCredit(account))),
-        there: localCredit.available(account.id, executor.own),
-        wanted: money(this.#parts.wanted(user.id) + this.#budgetUse.of(account.id, clock.monotonic())),
-      };
-      if (computeBudgetAllowanceIncrease(need) > 0)
-        void this.#exclusive(account.id, () => this.#requestAllowance(account.id, need.wanted));
-    }
+  /** Asks only for what the cluster would grant. */
+  #requestMore(account: Account | undefined, computeWanted: () => Money): void {
+    if (!account?.limited || !this.#mayRequest(account.id)) return;
+    const { localCredit, executor } = this.#parts;
+    const need = { there: localCredit.available(account.id, executor.own), wanted: computeWanted() };
+    if (computeAllowanceIncrease(account, need) > 0)
+      void this.#exclusive(account.id, () => this.#requestAllowance(account.id, need.wanted));
   }
 
   /** Call this with the holds of each release at this box. */
@@ -278,7 +256,7 @@ export class AllowanceKeeper {
 
   #isNeedless(account: AccountId): boolean {
     const { copy, today } = this.#parts;
-    const records = toRecordReader((key) => copy.get(key));
+    const records = toRecordReader((key) => copy.get(key), today());
     const quota = isQuotaAccount(account) ? quotaAccountAt(records, today(), account) : undefined;
     if (quota) return availableCredit(quota) < 0;
     const stored = records.get(keys.account(account));
@@ -292,7 +270,8 @@ export class AllowanceKeeper {
   }
 }
 
-const toRecordReader = (read: ReadText): Pick<View, "get"> => ({
+const toRecordReader = (read: ReadText, today: number): DatedReader => ({
+  today,
   get<K extends Key>(key: K): RecordOf<K> | undefined {
     const found = read(key);
     return found && (JSON.parse(found.value) as RecordOf<K>);

@@ -1,5 +1,8 @@
 // An allowance: an amount of one account set aside for one box, which may spend it while it is cut off.
 import type { AccountId, BoxId } from "../ids.ts";
+import { isBudgetAccount } from "../limits/purse.ts";
+import { isQuotaAccount, parseQuotaAccountId } from "../limits/quota.ts";
+import { type Account, availableCredit } from "../money/account.ts";
 import { applyPermille, currencyUnit, type Money, money, zero } from "../money/money.ts";
 
 /**
@@ -59,45 +62,49 @@ export const outstandingAllowance = ({
   returned,
 }: AllowanceUse & Pick<Allowance, "granted">): Money => money(granted + paidIn - spent - returned);
 
-/**
- * Limits on an allowance, the part of a user's credit that is set aside for one box. It is enough for a few
- * pages, and larger if more jobs are waiting, but never takes most of the user's credit.
- */
-export const allowancePolicy = {
-  min: money(currencyUnit),
-  max: money(5 * currencyUnit),
-  /** The share of a user's credit that may be spent at the box, in permille. */
-  share: 250,
-} as const;
+interface AllowancePolicy {
+  /** A box gets `min` as long as the account has it. Beyond that it gets `usual`, or what it wants up to `max`. */
+  readonly min: number;
+  readonly usual: number;
+  readonly max: number;
+  /** People read their allowance of money during a cut, so it is in whole hundredths. */
+  readonly step: number;
+}
+
+/** An allowance is enough for a few documents. Many people share a budget, so a box gets more of that. */
+export const allowancePolicies = {
+  credit: { min: currencyUnit, usual: 0, max: 5 * currencyUnit, step: currencyUnit / 100 },
+  budget: { min: currencyUnit, usual: 10 * currencyUnit, max: 100 * currencyUnit, step: currencyUnit / 100 },
+  moneyQuota: { min: currencyUnit, usual: 5 * currencyUnit, max: 5 * currencyUnit, step: 1 },
+  pageQuota: { min: 10, usual: 100, max: 100, step: 1 },
+} as const satisfies Record<string, AllowancePolicy>;
+
+/** Beyond its `min`, one box never gets more than this part of an account. */
+const maxSharePermille = 250;
+
+function policyOf(id: AccountId): AllowancePolicy {
+  const { credit, budget, moneyQuota, pageQuota } = allowancePolicies;
+  if (isQuotaAccount(id)) return parseQuotaAccountId(id)?.unit === "amount" ? moneyQuota : pageQuota;
+  return isBudgetAccount(id) ? budget : credit;
+}
 
 interface AllowanceNeed {
-  readonly free: Money;
+  /** What the box has been lent already. */
   readonly there: Money;
+  /** The price of the person's held jobs. For a budget, also the box's use of it in the last hours. */
   readonly wanted: Money;
+  /** What sessions at the copiers of other boxes have reserved. */
+  readonly copiedElsewhere?: number;
 }
 
-/**
- * Returns how much more of a user's credit to set aside for a box. `there` is the amount already set aside
- * for that box (its allowance). `free` is the credit not set aside for any box, and `wanted` is the price of
- * the user's held jobs.
- */
+/** Returns how much more to lend a box of a quota, or of the payable account of a purse. */
 export function computeAllowanceIncrease(
-  { free, there, wanted }: AllowanceNeed,
-  max: Money = allowancePolicy.max,
+  account: Account,
+  { there, wanted, copiedElsewhere = 0 }: AllowanceNeed,
 ): Money {
-  const { min, share: sharePermille } = allowancePolicy;
-  const share = applyPermille(money(free + there), sharePermille);
-  // People read this amount during a cut, so it is in whole hundredths.
-  const target = Math.max(min, Math.min(wanted, max, share - (share % (currencyUnit / 100))));
+  const { min, usual, max, step } = policyOf(account.id);
+  const free = Math.max(0, availableCredit(account) - copiedElsewhere);
+  const share = applyPermille(money(free + there), maxSharePermille);
+  const target = Math.max(min, Math.min(Math.max(wanted, usual), max, share - (share % step)));
   return money(Math.max(0, Math.min(free, target - there)));
 }
-
-/** Many people share a budget, so a box gets more of it than of one person's credit, within the same share. */
-const budgetAllowancePolicy = { usual: money(10 * currencyUnit), max: money(100 * currencyUnit) } as const;
-
-/** As `computeAllowanceIncrease`, for a budget. `wanted` also counts the box's use of it in the last hours. */
-export const computeBudgetAllowanceIncrease = (need: AllowanceNeed): Money =>
-  computeAllowanceIncrease(
-    { ...need, wanted: money(Math.max(need.wanted, budgetAllowancePolicy.usual)) },
-    budgetAllowancePolicy.max,
-  );

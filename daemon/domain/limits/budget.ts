@@ -1,6 +1,6 @@
 // The terms of a budget, and how it is refilled. Its money is an account of the ledger (`purse.ts` has the id).
 import type { LocalRecord } from "../access/role-permissions.ts";
-import { type Calendar, dateAt, firstDayOfNextSpan, type Span } from "../calendar.ts";
+import { type Calendar, firstDayOfNextSpan, type Span } from "../calendar.ts";
 import type { AccountId, UserId } from "../ids.ts";
 import { type Account, postAmount } from "../money/account.ts";
 import { applyPermille, type Money, money } from "../money/money.ts";
@@ -89,27 +89,30 @@ export interface RefillStep {
 /** A transaction holds only so many rows. Of more refills than this, the older ones share a row for each month. */
 const maxSingleRefills = 62;
 
-/** Lists the refills that are due, oldest first. One that finds the budget full only moves `nextRefill`. */
+/**
+ * Lists the refills that are due until the day `last`, oldest first. One that finds the budget full, or falls on a
+ * day that is not `isRefilledOn`, only moves `nextRefill`.
+ */
 export function listRefillSteps(
   account: BudgetAccount,
   refill: Refill & { readonly calendar?: Calendar },
-  today: number,
+  last: string,
+  isRefilledOn: (day: string) => boolean,
 ): readonly RefillStep[] {
-  const { way, amount, span, zone, calendar, ceiling = Number.POSITIVE_INFINITY } = refill;
-  const last = dateAt(today, zone);
+  const { way, amount, span, calendar, ceiling = Number.POSITIVE_INFINITY } = refill;
   const nextAfter = (day: string): string => firstDayOfNextSpan(span, day, calendar);
   const days: string[] = [];
   for (let day = account.nextRefill ?? last; day <= last; day = nextAfter(day)) days.push(day);
   const steps: RefillStep[] = [];
   let periods = 0;
   for (const [i, day] of days.entries()) {
-    periods += 1;
+    if (isRefilledOn(day)) periods += 1;
     const nextRefill = nextAfter(day);
     const sharesRow = nextRefill.slice(0, 7) === day.slice(0, 7) || steps.length >= maxSingleRefills;
     if (sharesRow && i < days.length - maxSingleRefills) continue;
     const before = steps.at(-1)?.after ?? account;
     const target = way === "fill-up" ? amount : Math.min(ceiling, before.balance + periods * amount);
-    const added = money(Math.max(0, target - before.balance));
+    const added = money(periods > 0 ? Math.max(0, target - before.balance) : 0);
     steps.push({
       day,
       before,

@@ -14,7 +14,7 @@ import {
 import { defined } from "../defined.ts";
 import type { AccountId, BoxId, UserId } from "../ids.ts";
 import type { Account } from "../money/account.ts";
-import { applyPermille, currencyUnit, type Money, money, zero } from "../money/money.ts";
+import { type Money, money, zero } from "../money/money.ts";
 import { foldForSearch } from "../search-text.ts";
 
 export const quotaUnits = ["pages", "color", "amount"] as const;
@@ -259,28 +259,3 @@ export const limitsIn = (quota: Quota): readonly UserLimit[] =>
     const limit = quota.limits[unit];
     return limit === undefined ? [] : [{ unit, limit, quota }];
   });
-
-/**
- * How many pages of a quota are set aside for a box: enough for a few documents, but never most of what is
- * left.
- */
-const pageAllowancePolicy = { min: 10, max: 100, share: 250 } as const;
-
-/**
- * Returns how much to add to a box's quota allowance. `there` is its current allowance, `free` the quota not
- * set aside for any box.
- */
-export function computeQuotaAllowanceIncrease(
-  { id }: Pick<Account, "id">,
-  { free, there }: { readonly free: number; readonly there: number },
-): Money {
-  const isMoney = parseQuotaAccountId(id)?.unit === "amount";
-  const [minAllowance, maxAllowance] = isMoney
-    ? [currencyUnit, 5 * currencyUnit]
-    : [pageAllowancePolicy.min, pageAllowancePolicy.max];
-  const target = Math.max(
-    minAllowance,
-    Math.min(maxAllowance, applyPermille(money(free + there), pageAllowancePolicy.share)),
-  );
-  return money(Math.max(0, Math.min(free, target - there)));
-}

@@ -120,16 +120,20 @@ export interface UsableAmount {
   readonly reason: (typeof usableReasons)[number];
 }
 
-/** Sets `amount` aside. An unlimited account is never refused. A refusal has `lent` if the money exists. */
-export function reserve(account: Account, amount: Money): Account | Refusal {
-  assert(amount >= 0, "a reservation is never negative");
+/** Refuses more than an account can spend now. The refusal has `lent` if the money exists. */
+export function checkSpendable(account: Account, amount: Money): Refusal | undefined {
+  if (!account.limited || amount <= spendableCredit(account)) return undefined;
   // A payment pays off any debt first, so the missing amount includes the debt.
-  if (account.limited && amount > spendableCredit(account))
-    return refuse("account-limit-reached", {
-      missing: amount - (account.lent ? spendableCredit(account) : availableCredit(account)),
-      account: account.id,
-      ...(amount <= fundsOf(account) && { lent: account.allowances, spendable: spendableCredit(account) }),
-    });
+  return refuse("account-limit-reached", {
+    missing: amount - (account.lent ? spendableCredit(account) : availableCredit(account)),
+    account: account.id,
+    ...(amount <= fundsOf(account) && { lent: account.allowances, spendable: spendableCredit(account) }),
+  });
+}
+
+/** Sets `amount` aside. */
+export function reserve<A extends Account>(account: A, amount: Money): A {
+  assert(amount >= 0, "a reservation is never negative");
   return { ...account, reserved: money(account.reserved + amount) };
 }
 

@@ -8,7 +8,8 @@ import { foldForSearch } from "#domain/search-text.ts";
 import { quotaOf } from "../limits/remaining-quota.ts";
 import type { SampleSite } from "../release/sample-site.ts";
 import { readTable } from "../storage/tables.ts";
-import { budgetOf, currentBudgetAccount, unitOfBudget } from "./budgets.ts";
+import { budgetOf, unitOfBudget } from "./budgets.ts";
+import { readBudget } from "./purse-funds.ts";
 
 export interface Replacement {
   readonly real: string;
@@ -41,7 +42,7 @@ export function createActivityReplacer(site: SampleSite): (real: string, place: 
       unitOfBudget(state, owner).closed
     )
       return { real, standIn: real, maxPrice: Number.POSITIVE_INFINITY };
-    const account = currentBudgetAccount(state, budget, state.today);
+    const account = readBudget(state, budget).payable;
     const maxPrice = account.limited ? spendableCredit(account) : Number.POSITIVE_INFINITY;
     return { real, standIn: site.makeUpActivity(place, budget), maxPrice };
   };

@@ -1,16 +1,8 @@
-// Reads budgets: their terms, their money as of today, and who may charge them.
+// Reads budgets: their terms, their accounts, and who may charge them.
 import { isSubScope, type Reach } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import type { AccountId } from "#domain/ids.ts";
-import {
-  type Budget,
-  type BudgetAccount,
-  type BudgetStanding,
-  type ListedBudget,
-  listRefillSteps,
-  type RefillStep,
-  warningLevelOf,
-} from "#domain/limits/budget.ts";
+import type { Budget, BudgetAccount, ListedBudget } from "#domain/limits/budget.ts";
 import {
   type BudgetOwner,
   budgetAccount,
@@ -20,10 +12,9 @@ import {
   type SharedPurse,
 } from "#domain/limits/purse.ts";
 import type { QuotaUse } from "#domain/limits/quota-usage.ts";
-import { openAccount, spendableCredit } from "#domain/money/account.ts";
+import { openAccount } from "#domain/money/account.ts";
 import type { Unit } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
-import { inPlaceTime } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
 import type { KeyReader } from "../storage/transaction-view.ts";
 import { mayPrintFor } from "./activities.ts";
@@ -87,56 +78,6 @@ export function belongsToUnit(view: KeyReader, user: User, owner: BudgetOwner): 
 
 export const storedBudgetAccount = (view: KeyReader, id: AccountId): BudgetAccount =>
   view.get(keys.account(id)) ?? openAccount(id, true);
-
-/**
- * Lists the refills that are due to a budget. A closed department or activity gets none. Nor does
- * a box that is cut off add any, because every such box would add its own, except to judge pages that are
- * made already.
- */
-export function listRefillsDue(
-  view: KeyReader,
-  budget: Budget,
-  today: number,
-  isMade = false,
-): readonly RefillStep[] {
-  const { owner } = budget;
-  const refill = budget.refill && inPlaceTime(view, budget.refill);
-  const account = storedBudgetAccount(view, budgetAccount(owner));
-  if (!refill || (account.lent && !isMade)) return [];
-  return listRefillSteps(
-    account,
-    unitOfBudget(view, owner).closed ? { ...refill, way: "add", ceiling: account.balance } : refill,
-    today,
-  );
-}
-
-/** Returns a budget's account with the refills that are due. */
-export const currentBudgetAccount = (
-  view: KeyReader,
-  budget: Budget,
-  today: number,
-  isMade = false,
-): BudgetAccount =>
-  listRefillsDue(view, budget, today, isMade).at(-1)?.after ??
-  storedBudgetAccount(view, budgetAccount(budget.owner));
-
-export function describeBudget(view: KeyReader, budget: Budget, today: number): BudgetStanding {
-  const account = currentBudgetAccount(view, budget, today);
-  return {
-    budget,
-    title: titleOfBudget(view, budget.owner),
-    account: account.id,
-    balance: account.balance,
-    reserved: account.reserved,
-    lent: account.allowances,
-    spendable: spendableCredit(account),
-    warnBelow: warningLevelOf(budget, account),
-    ...defined({
-      manager: unitOfBudget(view, budget.owner).manager,
-      nextRefill: budget.refill && account.nextRefill,
-    }),
-  };
-}
 
 /** Whether a budget is that of one of these departments, or of an activity and opened by their administrator. */
 export function isBudgetWithin(view: KeyReader, reach: Reach, owner: BudgetOwner): boolean {

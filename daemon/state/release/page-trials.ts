@@ -3,7 +3,7 @@ import { type AccountId, type PriceName, userAccount } from "#domain/ids.ts";
 import { quoteCopies } from "#domain/jobs/charges/price.ts";
 import type { Tally } from "#domain/jobs/document.ts";
 import { toCopySequence } from "#domain/limits/offered-pages.ts";
-import type { Purse } from "#domain/limits/purse.ts";
+import { isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
 import { fundsOf, spendableCredit } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
@@ -11,6 +11,7 @@ import { isRefusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { holdPages } from "../decide/money/holds.ts";
 import { listOwnPurses } from "../money/purse-choice.ts";
+import { readPurse, readPurseOfAccount } from "../money/purse-funds.ts";
 import { checkCutOffBound } from "../money/usable-accounts.ts";
 import { pricePages } from "../prices/pricing.ts";
 import { type Key, keys } from "../storage/keys.ts";
@@ -62,9 +63,10 @@ export class PageTrials {
   find(state: TrialState, units: object | undefined, search: Omit<PageSearch, "guess">): PayablePages {
     const { id, limited, lastActivity } = search.user;
     const account = state.get(keys.account(userAccount(id)));
+    const funds = readPurse(state, id);
     const spendable =
-      account &&
-      [spendableCredit(account), spendableBy(state, id, account)].map((each) =>
+      funds &&
+      [spendableCredit(funds.payable), spendableBy(state, id, funds)].map((each) =>
         Math.min(each, search.max * search.price),
       );
     const bounds = [account?.planRoom?.left, account?.nextGrant, state.unlimitedLeft?.(userAccount(id))];
@@ -154,9 +156,10 @@ function tryPages(
     const after = isPersonal(account) ? undefined : view.get(keys.account(account));
     if (!after?.limited || amount === 0) return [];
     const before = view.getStored(keys.account(account));
-    const funds = view.get(keys.budget(account))?.unlimited
-      ? Number.POSITIVE_INFINITY
-      : fundsOf(after) + amount;
+    const funds =
+      isBudgetAccount(account) && readPurseOfAccount(view, account)?.isUnlimited
+        ? Number.POSITIVE_INFINITY
+        : fundsOf(after) + amount;
     return { account, amount, lent: before ? spendableCredit(before) : 0, funds };
   });
 }

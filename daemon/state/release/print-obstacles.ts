@@ -19,8 +19,8 @@ import { refuseIfBlocked } from "#domain/people/patron.ts";
 import { isUserActive } from "#domain/people/user.ts";
 import { type CountedLimit, describeShare, quotaAccountOf } from "../limits/remaining-quota.ts";
 import { budgetOfPurse } from "../money/budgets.ts";
-import { computeCurrentCredit } from "../money/current-credit.ts";
 import { listOwnPurses } from "../money/purse-choice.ts";
+import { readPurse } from "../money/purse-funds.ts";
 import type { IndexedPerson } from "../people/people-index.ts";
 import { createPrepayTest, PersonKinds } from "../people/person-kinds.ts";
 import { keys } from "../storage/keys.ts";
@@ -100,10 +100,10 @@ export class PrintObstacles {
     if (!kind || !user || !this.#site.hasPrinters) return "right";
     const cap = (left: number, need = kind.prices.at(-1) ?? 0): number =>
       this.#needsFigures ? left : Math.max(0, Math.min(left, Math.max(1, need)));
-    const credit = user.limited && computeCurrentCredit(state, user.id, state.today, user);
+    const credit = user.limited && readPurse(state, user.id);
     const room = [
       isUserActive(user, state.at) && !refuseIfBlocked(user),
-      credit && cap(fundsOf(credit.account)),
+      credit && cap(fundsOf(credit.payable)),
       kind.limits.map((limit) => cap(this.#leftOf(person, limit), limit.unit === "amount" ? undefined : 1)),
       kind.shared.map((purse) =>
         cap(describeShare(state, state.today, user.id, purse)?.left ?? Number.POSITIVE_INFINITY),

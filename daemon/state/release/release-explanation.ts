@@ -27,8 +27,8 @@ import { quotaLimitsFor } from "../limits/remaining-quota.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { listAccountsLabeled } from "../money/account-labels.ts";
 import { titleOfBudget } from "../money/budgets.ts";
-import { computeCurrentCredit } from "../money/current-credit.ts";
 import { listOwnPurses } from "../money/purse-choice.ts";
+import { readPurse } from "../money/purse-funds.ts";
 import { checkCutOffBound, nameCutOffLimit, toUsableAccount } from "../money/usable-accounts.ts";
 import { findStoredUnit } from "../people/units.ts";
 import { type Key, keys } from "../storage/keys.ts";
@@ -159,11 +159,12 @@ export class Rehearsal {
 
   #findCredit(user: User): Pick<Explanation, "credit" | "withheld"> {
     const view = this.#openView();
-    const account = user.limited && computeCurrentCredit(view, user.id, view.today, user)?.account;
-    if (!account) return {};
+    const purse = user.limited && readPurse(view, user.id);
+    if (!purse) return {};
+    const account = purse.payable;
     const funds = money(fundsOf(account));
     if (account.limited && !account.lent && funds < 0) return { credit: funds };
-    const credit = spendableBy(view, user.id, account);
+    const credit = spendableBy(view, user.id, purse);
     return funds > credit ? { credit, withheld: money(funds - credit) } : { credit };
   }
 

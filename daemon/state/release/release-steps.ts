@@ -11,16 +11,14 @@ import {
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";
-import { creditOf } from "#domain/money/account.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { termKindOf } from "#domain/term-kind.ts";
 import type { PricedJob, RuledPrint } from "../decide/jobs/payer-and-print-checks.ts";
-import { openPurse } from "../decide/money/holds.ts";
 import { describeShare, quotaAccountOf, quotaLimitsFor, unspentOf } from "../limits/remaining-quota.ts";
 import { judgeStoredRight } from "../limits/rights.ts";
-import { budgetOfPurse, titleOfBudget } from "../money/budgets.ts";
-import { computeCurrentCredit } from "../money/current-credit.ts";
+import { titleOfBudget } from "../money/budgets.ts";
+import { computeLeftFor } from "../money/purse-funds.ts";
 import { groupsOf } from "../people/groups.ts";
 import { findStoredGroup } from "../people/units.ts";
 import { calendarOf } from "../place-time.ts";
@@ -151,20 +149,11 @@ function describePayer(view: View, { payer, quote, choice, isUncharged }: Priced
   if (!payer || isUncharged) return pass("payer", "nobody-pays");
   const { total, purse, offered } = quote;
   if (offered && total === 0) return pass("payer", "offered", { value: offered.use.amount });
-  const account = purse
-    ? openPurse(view, payer, purse)
-    : computeCurrentCredit(view, payer.id, view.today)?.account;
-  // A cut-off box gives every account a limit.
-  const isLimited = purse ? !budgetOfPurse(view, purse)?.unlimited : payer.limited;
-  const left = account && isLimited ? creditOf(account) : undefined;
+  const left = computeLeftFor(view, payer.id, purse);
   const facts = { total, ...defined({ left, purse, because: choice?.because, group: choice?.group }) };
   const owner = budgetOwnerOf(purse);
   const share = describeShare(view, view.today, payer.id, purse);
-  const ofShare = share && {
-    share: share.amount,
-    ...describeSpan(view, share.span),
-    left: Math.min(left ?? share.left, share.left),
-  };
+  const ofShare = share && { share: share.amount, ...describeSpan(view, share.span) };
   if (owner) return pass("payer", "budget-pays", { ...facts, ...ofShare, name: titleOfBudget(view, owner) });
   return pass("payer", purse ? "establishment-pays" : "credit-pays", facts);
 }

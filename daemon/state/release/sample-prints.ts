@@ -22,7 +22,6 @@ import type { OfferCounter } from "../limits/offering-quotas.ts";
 import { type CountedLimit, quotaLimitsFor, shareLimitOf } from "../limits/remaining-quota.ts";
 import { activityOf } from "../money/activities.ts";
 import { budgetOfPurse, titleOfBudget } from "../money/budgets.ts";
-import { computeCurrentCredit } from "../money/current-credit.ts";
 import {
   checkActivityChosen,
   findPresetPurse,
@@ -32,6 +31,7 @@ import {
   type NamedAccount,
   type PurseChoice,
 } from "../money/purse-choice.ts";
+import { readPurse } from "../money/purse-funds.ts";
 import { groupsOf } from "../people/groups.ts";
 import { pricesAtMachine } from "../prices/pricing.ts";
 import { keys } from "../storage/keys.ts";
@@ -173,7 +173,7 @@ export class SamplePrints {
   describeDetails(others: readonly Purse[]): PayerDetail[] {
     const { id } = this.user;
     const share = shareLimitOf(this.#state, id, this.choice.purse);
-    const gift = computeCurrentCredit(this.#state, id, this.#state.today)?.plan;
+    const gift = readPurse(this.#state, id)?.plan;
     const describeBudget = (purse: Purse): PayerDetail => {
       if (budgetOwnerOf(purse)?.kind === "activity") return { about: "activity" };
       const { pays, title } = this.describePurse(purse);

@@ -1,11 +1,13 @@
 // Reads how much money and how many pages the plan for a cut adds for a person at a cut-off box.
 import { withSpendable } from "#domain/boxes/cut-plan.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
+import { isBudgetAccount } from "#domain/limits/purse.ts";
 import type { QuotaAccount } from "#domain/limits/quota.ts";
 import { type Account, fundsOf, type PlanRoom, spendableCredit } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { storedQuotaAccount } from "../limits/quota-usage.ts";
 import { type CountedLimit, countingAccountOf, quotaAccountOf } from "../limits/remaining-quota.ts";
+import type { PurseFunds } from "../money/purse-funds.ts";
 import { keys } from "./keys.ts";
 import type { TimedReader } from "./transaction-view.ts";
 
@@ -18,17 +20,22 @@ const unlentOf = (account: Account, { unsettled }: PlanRoom): number =>
   Math.max(0, fundsOf(account) - (unsettled[account.id] ?? 0) - spendableCredit(account));
 
 /** Returns what the plan adds to a purse. A person may get into debt, but a budget gives only what it holds. */
-export function computePlannedCredit(view: TimedReader, account: Account, room: PlanRoom): number {
-  const budget = view.get(keys.budget(account.id));
-  if (budget?.unlimited) return room.left;
-  return Math.min(room.left, budget ? unlentOf(account, room) : room.mayOwe);
+export function computePlannedCredit({ payable, isUnlimited }: PurseFunds, room: PlanRoom): number {
+  if (isBudgetAccount(payable.id))
+    return Math.min(room.left, isUnlimited ? Infinity : unlentOf(payable, room));
+  // The bound of a person without a limit includes the plan already.
+  return isUnlimited ? 0 : Math.min(room.left, room.mayOwe);
 }
 
-/** Returns what a person can spend from a purse that has a limit. */
-export function spendableBy(view: TimedReader, user: UserId, account: Account): Money {
+/** Returns what a person can spend from a purse that has a limit. `account` is its payable one after a recall. */
+export function spendableBy(
+  view: TimedReader,
+  user: UserId,
+  funds: PurseFunds,
+  account = funds.payable,
+): Money {
   const room = planRoomOf(view, user);
-  const hasLimit = room && (account.id !== userAccount(user) || view.get(keys.user(user))?.limited);
-  return money(spendableCredit(account) + (hasLimit ? computePlannedCredit(view, account, room) : 0));
+  return money(spendableCredit(account) + (room ? computePlannedCredit(funds, room) : 0));
 }
 
 export interface PlannedQuota {

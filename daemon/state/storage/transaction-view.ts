@@ -3,7 +3,7 @@
 // can be read, because etcd's conditions on key ranges miss deletions. The pages of a table are no
 // conditions: its head stands for all of them.
 
-import { assert } from "#domain/bug.ts";
+import { assert, type Bug } from "#domain/bug.ts";
 import { type CommandId, type RowId, rowId, type UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import { type AuditRow, fieldsWithInnerTexts, type Row } from "#domain/money/ledger.ts";
@@ -39,6 +39,7 @@ export type NewRow = Row extends infer R
 
 /** The view of a decision or the reader of a query, for code that both use. */
 export type KeyReader = Pick<View, "get">;
+export type DatedReader = Pick<View, "get" | "today">;
 export type TimedReader = Pick<View, "get" | "at" | "today"> & Partial<Pick<View, "isAlone" | "peek">>;
 
 /** Returns the stamp of a decision that is only tried, at the time and on the day of a real one. */
@@ -114,8 +115,12 @@ export class View {
    * change of the record at the same moment may go unseen.
    */
   peek<K extends Key>(key: K): RecordOf<K> | undefined {
-    if (this.writes.has(key) || this.#stored.has(key)) return this.get(key);
-    return this.#readBase(key, true).value as RecordOf<K> | undefined;
+    return this.writes.has(key) ? this.get(key) : this.peekStored(key);
+  }
+
+  /** Like `peek`, as the key was before this command wrote to it. */
+  peekStored<K extends Key>(key: K): RecordOf<K> | undefined {
+    return (this.#stored.get(key) ?? this.#readBase(key, true)).value as RecordOf<K> | undefined;
   }
 
   put<K extends Key>(key: K, value: RecordOf<K>): void {
@@ -213,6 +218,8 @@ export interface Stamp {
   readonly preview?: true;
   /** The command is a retry; the first attempt may still arrive, however late. */
   readonly again?: boolean;
+  /** Is told of a broken assertion, for which the decision wrote nothing or left out an entry of a journal. */
+  readonly onBug?: (bug: Bug) => void;
   /** If absent, rows are hashed without a salt, and their ids contain the operation id (`act`) unchanged. */
   readonly secrecy?: Secrecy;
   /**

@@ -24,6 +24,7 @@ import type { Offer } from "#domain/limits/offer.ts";
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import {
   type Account,
+  checkSpendable,
   openAccount,
   postAmount,
   reserve,
@@ -316,9 +317,10 @@ export class MemoryService implements TerminalService {
     if (request.shown !== undefined && request.shown !== priced.total)
       return refuse("price-changed", { total: priced.total });
     const id = job.sender.user as UserId;
-    const reserved = reserve(this.accounts.get(id) as Account, priced.total);
-    if (isRefusal(reserved)) return reserved;
-    this.accounts.set(id, reserved);
+    const account = this.accounts.get(id) as Account;
+    const short = checkSpendable(account, priced.total);
+    if (short) return short;
+    this.accounts.set(id, reserve(account, priced.total));
     this.held.delete(job.id);
     return this.#run(job, request, priced);
   }

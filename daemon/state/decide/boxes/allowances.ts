@@ -3,19 +3,19 @@
 import {
   type Allowance,
   computeAllowanceIncrease,
-  computeBudgetAllowanceIncrease,
   openAllowance,
   outstandingAllowance,
 } from "#domain/boxes/offline-allowance.ts";
 import { type AccountId, type BoxId, ownerOf } from "#domain/ids.ts";
 import { isBudgetAccount } from "#domain/limits/purse.ts";
-import { computeQuotaAllowanceIncrease, isQuotaAccount, type QuotaAccount } from "#domain/limits/quota.ts";
-import { type Account, availableCredit, withOwedAmount } from "#domain/money/account.ts";
+import { isQuotaAccount, type QuotaAccount } from "#domain/limits/quota.ts";
+import { type Account, withOwedAmount } from "#domain/money/account.ts";
 import { listSlices } from "#domain/money/copier-slice.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
 import { quotaAccountAt } from "#state/limits/remaining-quota.ts";
+import { readPurseOfAccount } from "#state/money/purse-funds.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
@@ -51,14 +51,8 @@ function grantAllowance(command: Command<"grant-allowance">, view: View): { gran
   if (!account.limited || record?.recalled) return { granted: zero };
   const there = record ? outstandingAllowance(record) : zero;
   const copiedElsewhere = totalAmount(listSlices(account, view.at).filter((slice) => slice.box !== box));
-  const free = money(Math.max(0, availableCredit(account) - copiedElsewhere));
-  const granted = isQuotaAccount(id)
-    ? computeQuotaAllowanceIncrease(account, { free, there })
-    : (isBudgetAccount(id) ? computeBudgetAllowanceIncrease : computeAllowanceIncrease)({
-        free,
-        there,
-        wanted,
-      });
+  const payable = isQuotaAccount(id) ? account : readPurseOfAccount(view, id)?.payable;
+  const granted = payable ? computeAllowanceIncrease(payable, { there, wanted, copiedElsewhere }) : zero;
   if (granted === 0) return { granted };
   const before = record ?? openAllowance(box, id, epochOf(view, box), view.at);
   view.put(keys.allowance(box, id), { ...before, granted: money(before.granted + granted), at: view.at });

@@ -3,13 +3,12 @@
 import { withSpendable } from "#domain/boxes/cut-plan.ts";
 import { userAccount } from "#domain/ids.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
-import { payingAccount } from "#domain/limits/purse.ts";
 import { measureOf, noUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
 import { type PlanRoom, spendableCredit } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { type CountedLimit, lentAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
-import { computeCurrentCredit } from "#state/money/current-credit.ts";
+import { readPurse } from "#state/money/purse-funds.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import {
@@ -58,15 +57,14 @@ function drawPages(view: View, limit: CountedLimit, { quote }: PricedPages, room
 function drawMoney(view: View, payer: User, priced: PricedPages, room: PlanRoom): number {
   const { purse, total } = priced.quote;
   if (priced.isUncharged) return 0;
-  const id = payingAccount(payer.id, purse);
-  const account = purse
-    ? id && view.get(keys.account(id))
-    : computeCurrentCredit(view, payer.id, view.today, payer)?.account;
+  const funds = readPurse(view, payer.id, purse);
   // The bound of what has no limit includes the plan already.
-  if (!account || (!purse && !payer.limited)) return Math.min(room.left, Math.max(0, total - room.unlimited));
-  const lacking = Math.max(0, total - spendableCredit(account));
-  const added = Math.min(lacking, computePlannedCredit(view, account, room));
+  if (!funds || (!purse && funds.isUnlimited))
+    return Math.min(room.left, Math.max(0, total - room.unlimited));
+  const { current, payable } = funds;
+  const lacking = Math.max(0, total - spendableCredit(payable));
+  const added = Math.min(lacking, computePlannedCredit(funds, room));
   if (added < lacking && priced.shortfall === "record") return 0;
-  view.put(keys.account(account.id), withSpendable(account, spendableCredit(account) + added));
+  view.put(keys.account(current.id), withSpendable(current, spendableCredit(current) + added));
   return added;
 }

@@ -11,12 +11,12 @@ import { money } from "#domain/money/money.ts";
 import { contraAccountOf, movements } from "#domain/money/movement.ts";
 import {
   budgetOf,
-  listRefillsDue,
   storedBudgetAccount,
   titleOfBudget,
   toNewBudget,
   unitOfBudget,
 } from "#state/money/budgets.ts";
+import { listRefillsDue } from "#state/money/purse-funds.ts";
 import { inPlaceTime } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -105,7 +105,7 @@ export function bookDueRefill(view: View, id: AccountId): BudgetAccount | undefi
   if (!budget) return undefined;
   const by = { kind: "box", name: view.box } as const;
   const zone = budget.refill ? inPlaceTime(view, budget.refill).zone : "UTC";
-  for (const { day, before, after } of listRefillsDue(view, budget, view.today))
+  for (const { day, before, after } of listRefillsDue(view, budget))
     view.part({ at: day < dateAt(view.today, zone) ? noonOf(day, zone) : view.at }, (then) =>
       bookAllocation(then, budget, { act: `refill.${id}.${after.n}`, by, before, after }),
     );

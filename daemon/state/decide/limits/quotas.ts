@@ -13,7 +13,7 @@ import {
   usedOf,
 } from "#domain/limits/quota.ts";
 import { forgetUse, measureOf, noUse } from "#domain/limits/quota-usage.ts";
-import { availableCredit, fundsOf } from "#domain/money/account.ts";
+import { availableCredit, fundsOf, reserve } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
@@ -153,7 +153,7 @@ export function holdQuotas(
     }
     const copying = shortfall === "refuse" && !each.owner.member ? sumSlicesAgainst(before, view.at, {}) : 0;
     if (copying > 0 && fundsOf(before) - amount < copying) return refuse("credit-at-copier");
-    saveQuotaAccount(view, { ...before, reserved: money(before.reserved + amount) });
+    saveQuotaAccount(view, reserve(before, amount));
     holds.push({ account: before.id, amount, counts, ...(each.quota.offered ? { offers: true } : {}) });
   }
   return holds;

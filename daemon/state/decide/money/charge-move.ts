@@ -21,7 +21,7 @@ import {
   toPurseField,
 } from "#domain/limits/purse.ts";
 import { type CountedUse, noUse, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
-import { type Account, availableCredit, spendableCredit } from "#domain/money/account.ts";
+import { type Account, availableCredit, checkSpendable } from "#domain/money/account.ts";
 import { ownPartOf } from "#domain/money/charge-funding.ts";
 import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
 import { type Money, zero } from "#domain/money/money.ts";
@@ -44,6 +44,7 @@ import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
+import { readPurse } from "#state/money/purse-funds.ts";
 import { copierNamed, priceCopies } from "#state/prices/copy-pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -216,7 +217,7 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
   if (isRefusal(purse)) return purse;
   const former = unitsOfCharge(rows).activity;
   const owner = budgetOwnerOf(purse);
-  const account = owner && openPurse(view, user, purse);
+  const account = owner && readPurse(view, user.id, purse)?.payable;
   const beyond = account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
   if (beyond) return refuse(beyond.refused, { ...beyond.with, payer: titleOfBudget(view, owner) });
   const activity = owner?.kind === "activity" ? owner.name : former;
@@ -247,11 +248,12 @@ function chargeTarget(command: Command, view: View, source: Source, target: Targ
   const { purse, activity, offered, counted } = target;
   const { total, lines } = deductOffered({ total: listed, lines: listedLines }, offered);
   const before = openPurse(view, user, purse);
-  if (!before) return refuse("account-closed");
+  const funds = readPurse(view, user.id, purse);
+  if (!before || !funds) return refuse("account-closed");
   // As at the copier, copies beyond a person's credit become a debt.
   const mayOwe = isFirstCharge(source) && purse === "credit";
-  if (before.limited && total > spendableCredit(before)) {
-    const shortfall = refuseShortfall(view, { user, purse, account: before, total });
+  if (checkSpendable(funds.payable, total)) {
+    const shortfall = refuseShortfall(view, { user, purse, account: funds.payable, total });
     if (!mayOwe || shortfall.with?.["lent"]) return shortfall;
   }
   const funding = {

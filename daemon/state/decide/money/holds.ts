@@ -12,9 +12,16 @@ import {
   payingAccount,
   toBudgetName,
 } from "#domain/limits/purse.ts";
-import { type Account, fundsOf, reserve, spendableCredit, unreserve } from "#domain/money/account.ts";
+import {
+  type Account,
+  checkSpendable,
+  fundsOf,
+  reserve,
+  spendableCredit,
+  unreserve,
+} from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
-import { type Money, money } from "#domain/money/money.ts";
+import { type Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { listOfferCounters } from "#state/limits/offering-quotas.ts";
@@ -22,6 +29,7 @@ import { describeShare, listShareAccounts } from "#state/limits/remaining-quota.
 import { unitOfBudget } from "#state/money/budgets.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { findPresetPurse } from "#state/money/purse-choice.ts";
+import { type PurseFunds, readPurse } from "#state/money/purse-funds.ts";
 import { withSpendableHere } from "#state/money/usable-accounts.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -105,7 +113,7 @@ export function freeHolds(view: View, { holds, quotas = [] }: Pick<Reservation, 
 
 /**
  * Returns the account that pays for a user's job, after booking the grants or refills that are due. Undefined
- * for the establishment, and for an account that is gone.
+ * for the establishment, and for an account that is gone. It is the record to change: `readPurse` says what it can pay.
  */
 export function openPurse(view: View, user: User, purse: Purse | undefined): Account | undefined {
   const id = payingAccount(user.id, purse);
@@ -128,26 +136,35 @@ function holdInPurse(
   const { purse, total: amount } = quote;
   if (purse === "establishment" || isUncharged) return [];
   const account = openPurse(view, user, purse);
-  if (!account) return refuse("account-closed");
-  const owner = budgetOwnerOf(purse);
-  const beyond = owner && shortfall !== "owe" && checkShare(view, user, { owner, account, amount }, recalled);
-  if (beyond) return shortfall === "record" && !beyond.with?.["recall"] ? [] : beyond;
-  const held =
-    shortfall === "owe"
-      ? { ...account, reserved: money(account.reserved + amount) }
-      : reserve(account, amount);
-  if (isRefusal(held) && shortfall === "record") return [];
-  if (isRefusal(held))
-    return owner
-      ? mentionOffer(view, user, priced, refuseBudget(view, user, { owner, account, amount }))
-      : held;
-  for (const each of [account, ...listShareAccounts(view, user.id, purse)]) {
+  const funds = readPurse(view, user.id, purse);
+  if (!account || !funds) return refuse("account-closed");
+  const refusal = shortfall === "owe" ? undefined : checkFunds(view, user, funds, priced, recalled);
+  if (refusal) return shortfall === "record" && !refusal.with?.["recall"] ? [] : refusal;
+  for (const each of [funds.payable, ...listShareAccounts(view, user.id, purse)]) {
     const copying = sumSlicesAgainst(each, view.at, !by || by.kind === "user" ? { user: user.id } : {});
     if (shortfall === "refuse" && amount > 0 && copying > 0 && fundsOf(each) - amount < copying)
       return refuse("credit-at-copier", { total: copying });
   }
-  view.put(keys.account(account.id), held);
+  view.put(keys.account(account.id), reserve(account, amount));
   return [{ account: account.id, amount }];
+}
+
+/** Refuses a price that a purse cannot pay. One check a line, in the order in which a person is told. */
+function checkFunds(
+  view: View,
+  user: User,
+  { payable: account }: PurseFunds,
+  priced: PricedPages,
+  recalled: true | undefined,
+): Refusal | undefined {
+  const { purse, total: amount } = priced.quote;
+  const owner = budgetOwnerOf(purse);
+  const short = checkSpendable(account, amount);
+  if (!owner) return short;
+  return (
+    checkShare(view, user, { owner, account, amount }, recalled) ??
+    (short && mentionOffer(view, user, priced, refuseBudget(view, user, { owner, account, amount })))
+  );
 }
 
 /**
@@ -161,8 +178,8 @@ function checkAtHand(
 ): Refusal | undefined {
   if (!payer || recalled || view.isAlone) return undefined;
   const lent = planned ? listLentOffers(planned) : [];
-  const account = openPurse(view, payer, quote.purse);
-  if (account?.limited && account.allowances > 0 && quote.total > spendableCredit(account))
+  const account = readPurse(view, payer.id, quote.purse)?.payable;
+  if (account && account.allowances > 0 && checkSpendable(account, quote.total))
     return refuse(quote.purse ? "budget-reached" : "account-limit-reached", {
       recall: [...lent, account.id].join(" "),
     });

@@ -16,9 +16,9 @@ import type { Funding, Reservation } from "#domain/jobs/charges/reservation.ts";
 import { addToTally, type Tally } from "#domain/jobs/document.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import { chooseOfferedSides, listPriceOf } from "#domain/limits/offered-pages.ts";
-import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
+import { budgetOwnerOf, type Purse, type SharedPurse } from "#domain/limits/purse.ts";
 import { measureOf, type QuotaUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
-import { fundsOf } from "#domain/money/account.ts";
+import { type Account, fundsOf } from "#domain/money/account.ts";
 import { type CopierSlice, listSlices, sumSlicesAgainst, withSlice } from "#domain/money/copier-slice.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
 import { fitGroups } from "#domain/people/group-nesting.ts";
@@ -35,8 +35,8 @@ import {
   unspentOf,
 } from "#state/limits/remaining-quota.ts";
 import { rememberActivity } from "#state/money/activities.ts";
-import { budgetOfPurse, currentBudgetAccount } from "#state/money/budgets.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
+import { readPurse } from "#state/money/purse-funds.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import {
   type CopiedPages,
@@ -155,13 +155,16 @@ function reserveCopies(
       saveQuotaAccount(view, withSlice(quota, { ...place, amount: used, made: used }, used > 0));
   }
   const account = openPurse(view, user, purse);
-  if (!account) return { reserved: zero };
+  const payable = readPurse(view, id, purse)?.payable;
+  if (!account || !payable) return { reserved: zero };
   const session = { ...place, ...defined({ offered }) };
   const shares = listShareAccounts(view, id, purse);
-  const accounts = account.limited || shares.length === 0 ? [account, ...shares] : shares;
-  const free = accounts.map((each) => Math.max(0, fundsOf(each) - sumSlicesAgainst(each, view.at, session)));
+  const withShares = (own: Account) => (own.limited || shares.length === 0 ? [own, ...shares] : shares);
+  const free = withShares(payable).map((each) =>
+    Math.max(0, fundsOf(each) - sumSlicesAgainst(each, view.at, session)),
+  );
   const reserved = money(Math.min(amount, ...free));
-  for (const each of accounts)
+  for (const each of withShares(account))
     view.put(keys.account(each.id), withSlice(each, { ...session, amount: reserved, made }, amount > 0));
   return { reserved };
 }
@@ -229,13 +232,12 @@ function splitByPayer(view: View, command: Command<"book-copies">, now: number):
     });
 }
 
-function computeBudgetRoom(view: View, user: UserId, purse: Purse | undefined, now: number): number {
+function computeBudgetRoom(view: View, user: UserId, purse: SharedPurse | undefined, now: number): number {
   const share = describeShare(view, view.today, user, purse)?.left ?? Number.POSITIVE_INFINITY;
-  const budget = budgetOfPurse(view, purse);
-  if (!budget || budget.unlimited) return share;
-  const account = currentBudgetAccount(view, budget, view.today, true);
-  const funds = unspentOf(view, user, account);
-  const slices = listSlices(account, now);
+  const budget = purse && readPurse(view, user, purse, true);
+  if (!budget || budget.isUnlimited) return share;
+  const funds = unspentOf(view, user, budget.payable);
+  const slices = listSlices(budget.payable, now);
   const ofOthers = totalAmount(slices.filter((slice) => slice.user !== user && slice.made > 0));
   // Until it is renewed, a slice still holds pages that were just booked. That takes nothing from this person's.
   const own = totalAmount(slices.filter((slice) => slice.user === user));

@@ -2,7 +2,12 @@
 import { dateAt } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
 import { type BoxId, type UserId, userAccount } from "#domain/ids.ts";
-import type { Budget, BudgetStanding, ConvertibleQuota } from "#domain/limits/budget.ts";
+import {
+  type Budget,
+  type BudgetStanding,
+  type ConvertibleQuota,
+  warningLevelOf,
+} from "#domain/limits/budget.ts";
 import {
   type BudgetOwner,
   isSameBudget,
@@ -14,25 +19,22 @@ import {
   toBudgetName,
 } from "#domain/limits/purse.ts";
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
-import { type Account, creditOf } from "#domain/money/account.ts";
+import { type Account, spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { money } from "#domain/money/money.ts";
 import { everyActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 import { findConvertibleQuota } from "#state/limits/convertible-quota.ts";
-import { countingAccountOf, describeShare, shareLimitOf } from "#state/limits/remaining-quota.ts";
+import { describeShare, listShareAccounts, shareLimitOf } from "#state/limits/remaining-quota.ts";
 import { listAccountsLabeled } from "#state/money/account-labels.ts";
 import {
   budgetOf,
   budgetOfPurse,
-  currentBudgetAccount,
-  describeBudget,
   isPayerRemoved,
-  listRefillsDue,
   titleOfBudget,
+  unitOfBudget,
 } from "#state/money/budgets.ts";
-import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { listOpenBudgets, type OpenBudgets } from "#state/money/open-budgets.ts";
 import {
   activityOfChoice,
@@ -44,6 +46,13 @@ import {
   type NamedAccount,
   type PurseChoice,
 } from "#state/money/purse-choice.ts";
+import {
+  computeLeftFor,
+  isRefilled,
+  listRefillsDue,
+  readBudget,
+  readPurse,
+} from "#state/money/purse-funds.ts";
 import { describeUsable, toRecalledAccount } from "#state/money/usable-accounts.ts";
 import { keys } from "#state/storage/keys.ts";
 import { computeQuotaLeft, planRoomOf, spendableBy } from "#state/storage/plan-room.ts";
@@ -126,7 +135,7 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
   budget: {
     answer: (state, { owner }) => {
       const budget = budgetOf(state, owner);
-      return budget && describeBudget(state, budget, state.today);
+      return budget && describeBudget(state, budget);
     },
     scope: {
       filter: (found, scope) => (found && scope.own.hasBudget(found.budget.owner) ? found : undefined),
@@ -180,7 +189,7 @@ function* listDueRefills(
   { zone }: QueryOf<BudgetQueries, "due-refills">,
 ): LongWork<readonly BudgetOwner[]> {
   const isDue = (budget: Budget): boolean =>
-    listRefillsDue(state, budget, state.today).some(({ day }) => !zone || day <= dateAt(state.today, zone));
+    listRefillsDue(state, budget).some(({ day }) => !zone || day <= dateAt(state.today, zone));
   const budgets = [...state.scan("/q/budget/")];
   return (yield* mapInSteps(budgets, (budget) => (isDue(budget) ? [budget.owner] : []))).flat();
 }
@@ -251,23 +260,24 @@ export function describePurse(
   copier?: { readonly box: BoxId | undefined; readonly silentBoxes: readonly BoxId[] },
 ): PurseStanding {
   const budget = budgetOfPurse(state, purse);
-  const own = purse === "credit" ? computeCurrentCredit(state, user, state.today)?.account : undefined;
-  const account = budget && !budget.unlimited ? currentBudgetAccount(state, budget, state.today) : own;
+  const funds = readPurse(state, user, purse);
   const isSilent = copier ? (box: BoxId) => copier.silentBoxes.includes(box) : state.isBoxSilent;
-  const usableOf = (each: Account): number =>
-    spendableBy(state, user, toRecalledAccount(state, each, isSilent)) -
-    (copier ? sumSlicesAgainst(each, state.at, defined({ user, box: copier.box })) : 0);
-  const limits = account?.limited ? [usableOf(account)] : [];
+  const recall = (account: Account): Account => toRecalledAccount(state, account, isSilent);
+  const sumCopying = (account: Account): number =>
+    copier ? sumSlicesAgainst(account, state.at, defined({ user, box: copier.box })) : 0;
+  const limits = funds?.payable.limited
+    ? [spendableBy(state, user, funds, recall(funds.payable)) - sumCopying(funds.payable)]
+    : [];
   const share = shareLimitOf(state, user, purse);
   const room = planRoomOf(state, user);
   // A cut-off box bounds what has no limit. A person's bound includes the plan already.
-  const isBound = copier && state.isAlone && !account?.limited && !chargesNothing(state);
+  const isBound = copier && state.isAlone && limits.length === 0 && !chargesNothing(state);
   const bound = isBound ? state.unlimitedLeft?.(payingAccount(user, purse) ?? userAccount(user)) : undefined;
   if (bound !== undefined) limits.push(bound + (budget && room ? room.left : 0));
-  if (share)
-    limits.push(
-      room ? computeQuotaLeft(state, share, room, room.left) : usableOf(countingAccountOf(state, share)),
-    );
+  if (share && room) limits.push(computeQuotaLeft(state, share, room, room.left));
+  else
+    for (const account of listShareAccounts(state, user, purse))
+      limits.push(spendableCredit(recall(account)) - sumCopying(account));
   const title = budget && titleOfBudget(state, budget.owner);
   if (limits.length === 0) return { purse, ...defined({ title }) };
   const spendable = money(Math.max(0, Math.min(...limits)));
@@ -277,9 +287,25 @@ export function describePurse(
     ...defined({ title, share: describeShare(state, state.today, user, purse) }),
   };
   if (copier) return standing;
-  const credit = money(
-    Math.min(...(account?.limited ? [creditOf(account)] : []), standing.share?.left ?? Infinity),
-  );
+  const credit = computeLeftFor(state, user, purse, funds) ?? spendable;
   const usable = describeUsable(state, credit, spendable);
   return usable ? { ...standing, credit, usable } : standing;
+}
+
+function describeBudget(state: StateReader, budget: Budget): BudgetStanding {
+  const { current, payable } = readBudget(state, budget);
+  return {
+    budget,
+    title: titleOfBudget(state, budget.owner),
+    account: current.id,
+    balance: current.balance,
+    reserved: current.reserved,
+    lent: current.allowances,
+    spendable: spendableCredit(payable),
+    warnBelow: warningLevelOf(budget, current),
+    ...defined({
+      manager: unitOfBudget(state, budget.owner).manager,
+      nextRefill: budget.refill && isRefilled(state, budget) ? current.nextRefill : undefined,
+    }),
+  };
 }

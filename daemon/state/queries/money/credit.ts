@@ -15,6 +15,7 @@ import { totalAmount } from "#domain/sum.ts";
 import { listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import type { DebtorList, DebtorQuery } from "#state/money/debtors.ts";
+import { readPurse } from "#state/money/purse-funds.ts";
 import { describeUsable, toRecalledAccount } from "#state/money/usable-accounts.ts";
 import { calendarOf } from "#state/place-time.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -104,17 +105,17 @@ export const creditQueries: QueryTable<CreditQueries> = {
 };
 
 function buildUserCredit(state: StateReader, id: UserId): PersonCredit | undefined {
-  const credit = computeCurrentCredit(state, id, state.today);
-  if (!credit) return undefined;
-  const { account, plan } = credit;
-  const here = spendableBy(state, id, toRecalledAccount(state, account, state.isBoxSilent));
+  const funds = readPurse(state, id);
+  if (!funds) return undefined;
+  const { current: account, payable, plan } = funds;
+  const here = spendableBy(state, id, funds, toRecalledAccount(state, payable, state.isBoxSilent));
   const user = state.isAlone && state.get(keys.user(id));
   const hasOffer = user && listOfferCounters(state, user, undefined).some(({ unused }) => unused > 0);
   return {
     balance: account.balance,
     reserved: money(account.reserved),
-    spendable: spendableBy(state, id, account),
-    ...defined({ usable: account.limited ? describeUsable(state, creditOf(account), here) : undefined }),
+    spendable: spendableBy(state, id, funds),
+    ...defined({ usable: account.limited ? describeUsable(state, creditOf(payable), here) : undefined }),
     ...(hasOffer ? { isSharedWithOffer: true } : {}),
     limited: account.limited,
     own: ownMoney(account),

@@ -1,6 +1,7 @@
 // Tests how a budget is refilled, and when its head is warned.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { dateAt } from "#domain/calendar.ts";
 import {
   type BudgetAccount,
   listRefillSteps,
@@ -18,7 +19,7 @@ const account: BudgetAccount = { ...openAccount(budgetAccount(owner), true), bal
 const monthly: Refill = { way: "add", amount: money(100), span: "month", zone: "UTC" };
 
 const applyDueRefill = (before: BudgetAccount, refill: Refill, today: number): BudgetAccount =>
-  listRefillSteps(before, refill, today).at(-1)?.after ?? before;
+  listRefillSteps(before, refill, dateAt(today, refill.zone), () => true).at(-1)?.after ?? before;
 
 test("a refill adds every missed period up to the ceiling, or fills up, and never takes money away", () => {
   for (const [change, nextRefill, balance, funded] of [

@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type Allowance,
-  allowancePolicy,
+  allowancePolicies,
   computeAllowanceIncrease,
   outstandingAllowance,
 } from "#domain/boxes/offline-allowance.ts";
 import { type BoxId, type CommandId, type JobId, userAccount } from "#domain/ids.ts";
 import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
-import { type Account, availableCredit } from "#domain/money/account.ts";
+import { type Account, availableCredit, openAccount } from "#domain/money/account.ts";
 import { isMoneyRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { toExplainedPaper } from "#domain/printers/unexplained-pages.ts";
@@ -83,11 +83,14 @@ test("credit reserved for a box's outages never exceeds the available balance, a
   const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
   fc.assert(
     fc.property(amount, amount, amount, (free, there, amount) => {
-      const granted = computeAllowanceIncrease({ free, there, wanted: amount });
+      const granted = computeAllowanceIncrease(
+        { ...openAccount(userAccount(amelie), true), balance: free },
+        { there, wanted: amount },
+      );
       assert.ok(granted >= 0 && granted <= free);
       const max = Math.max(
-        allowancePolicy.min,
-        Math.min(allowancePolicy.max, Math.round((free + there) / 4)),
+        allowancePolicies.credit.min,
+        Math.min(allowancePolicies.credit.max, Math.round((free + there) / 4)),
       );
       assert.ok(granted === 0 || granted + there <= max);
     }),

@@ -1,0 +1,90 @@
+// Says what a purse can pay now. Prints, copies, scans, orders, moved charges, refills, allowances, screens and the
+// console's samples all ask here, so a rule about paying is one line of this file.
+import { dateAt } from "#domain/calendar.ts";
+import { type AccountId, ownerOf, type UserId } from "#domain/ids.ts";
+import { type Budget, type BudgetAccount, listRefillSteps, type RefillStep } from "#domain/limits/budget.ts";
+import { budgetAccount, isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
+import { type Account, creditOf } from "#domain/money/account.ts";
+import type { GrantPlan } from "#domain/money/grant-plan.ts";
+import { type Money, money } from "#domain/money/money.ts";
+import { describeShare } from "../limits/remaining-quota.ts";
+import { inPlaceTime } from "../place-time.ts";
+import { keys } from "../storage/keys.ts";
+import type { DatedReader } from "../storage/transaction-view.ts";
+import { budgetOfPurse, storedBudgetAccount, unitOfBudget } from "./budgets.ts";
+import { computeCurrentCredit } from "./current-credit.ts";
+
+export interface PurseFunds<Kept extends Account = Account> {
+  /** The purse's account, with the grants or refills that are due. Balances are shown from this. */
+  readonly current: Kept;
+  /**
+   * That account as far as it may be spent. Every figure of what the purse can pay is taken from this. It is never
+   * stored, so a rule that keeps money back only has to lower its `balance`.
+   */
+  readonly payable: Account;
+  /** Whether the purse goes on paying when it is empty. A cut-off box gives its account a limit all the same. */
+  readonly isUnlimited: boolean;
+  /** The plan by which a person receives free credit each period. */
+  readonly plan?: GrantPlan | undefined;
+}
+
+/**
+ * Returns undefined for the establishment, which has no account, and for a purse that is gone. `isMade` says that
+ * the pages to be paid are out already.
+ */
+export function readPurse(
+  view: DatedReader,
+  user: UserId,
+  purse: Purse = "credit",
+  isMade = false,
+): PurseFunds | undefined {
+  if (purse === "credit") return readCredit(view, user);
+  const budget = budgetOfPurse(view, purse);
+  return budget && readBudget(view, budget, isMade);
+}
+
+/** Like `readPurse`, for the account of a person or a budget. */
+export function readPurseOfAccount(view: DatedReader, id: AccountId): PurseFunds | undefined {
+  if (!isBudgetAccount(id)) return readCredit(view, ownerOf(id));
+  const budget = view.get(keys.budget(id));
+  return budget && readBudget(view, budget);
+}
+
+function readCredit(view: DatedReader, id: UserId): PurseFunds | undefined {
+  const user = view.get(keys.user(id));
+  const { account: current, plan } = computeCurrentCredit(view, id, view.today, user) ?? {};
+  return current && { current, payable: current, isUnlimited: !user?.limited, plan };
+}
+
+export function readBudget(view: DatedReader, budget: Budget, isMade = false): PurseFunds<BudgetAccount> {
+  const current =
+    listRefillsDue(view, budget, isMade).at(-1)?.after ??
+    storedBudgetAccount(view, budgetAccount(budget.owner));
+  return { current, payable: current, isUnlimited: budget.unlimited === true };
+}
+
+/**
+ * Lists the refills that are due to a budget. A box that is cut off adds none, because every such box would add
+ * its own, except to judge pages that are made already.
+ */
+export function listRefillsDue(view: DatedReader, budget: Budget, isMade = false): readonly RefillStep[] {
+  const account = storedBudgetAccount(view, budgetAccount(budget.owner));
+  if (!budget.refill || (account.lent && !isMade)) return [];
+  const refill = inPlaceTime(view, budget.refill);
+  return listRefillSteps(account, refill, dateAt(view.today, refill.zone), () => isRefilled(view, budget));
+}
+
+/** A closed department or activity gets no refill. */
+export const isRefilled = (view: DatedReader, budget: Budget): boolean =>
+  !unitOfBudget(view, budget.owner).closed;
+
+/** Returns what a person reads as left in a purse, within their share. Undefined if neither has a limit. */
+export function computeLeftFor(
+  view: DatedReader,
+  user: UserId,
+  purse: Purse | undefined,
+  funds = readPurse(view, user, purse),
+): Money | undefined {
+  const share = describeShare(view, view.today, user, purse)?.left;
+  return !funds || funds.isUnlimited ? share : money(Math.min(creditOf(funds.payable), share ?? Infinity));
+}
