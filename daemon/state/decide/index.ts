@@ -25,6 +25,7 @@ import { checkNamedInReach, checkRowsInReach } from "./access/operator-reach.ts"
 import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
 import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
 import { followPeopleInRules } from "./limits/people-in-rules.ts";
+import { assertAccounts } from "./money/account-assertions.ts";
 import { recordFormerIdentifiers, recordLoginSpans } from "./people/former-identifiers.ts";
 import { endUnfitSlips } from "./people/slips.ts";
 import { recordVisitSites } from "./people/visit-sites.ts";
@@ -108,6 +109,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
   if (isRefusal(outcome)) return outcome;
   const refused = safeguards && checkSafeguards(safeguards, listEffects(view, command.by));
   if (refused) return refused;
+  assertAccounts(view);
   endUnfitSlips(view, command);
   recordAccountControl(view, command);
   recordFormerIdentifiers(view);

@@ -1,4 +1,5 @@
 // Adapts `decide` to a store that holds its values as JSON text.
+import { Bug } from "#domain/bug.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 import { type Key, keys } from "../storage/keys.ts";
@@ -34,6 +35,15 @@ function dropSetupConditions(view: View): void {
     if (/^\/q\/(?:printer|price|queue|terminal)\//.test(key) && !view.writes.has(key)) view.reads.delete(key);
 }
 
+function decideOrReport(command: Command, view: View): Outcome {
+  try {
+    return decide(command, view);
+  } catch (error) {
+    if (error instanceof Bug) view.stamp.onBug?.(error);
+    throw error;
+  }
+}
+
 export function decideOnKeys(
   command: Command,
   read: ReadText,
@@ -45,7 +55,7 @@ export function decideOnKeys(
     return found ? { value: parseStored(key, found.value, read), revision: found.revision } : absent;
   };
   const view = new View(readRecord, stamp, past);
-  const outcome = decide(command, view);
+  const outcome = decideOrReport(command, view);
   const writes = new Map<string, string | undefined>();
   const idempotencyKey = command.id && keys.receipt(command.id);
   for (const [key, value] of view.writes) {

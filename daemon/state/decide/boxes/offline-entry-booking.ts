@@ -17,7 +17,7 @@ import { isLostWithBox } from "#domain/jobs/charges/page-count-evidence.ts";
 import { type Hold, type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
 import { printingReasons } from "#domain/jobs/job.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
-import { availableCredit, postAmount } from "#domain/money/account.ts";
+import { availableCredit, postAmount, reserve } from "#domain/money/account.ts";
 import { heldPaymentId } from "#domain/money/held-payment.ts";
 import { money } from "#domain/money/money.ts";
 import { contraAccountOf } from "#domain/money/movement.ts";
@@ -48,6 +48,7 @@ import { disownJob } from "../jobs/senders.ts";
 import { bookSettlement, cancelReservation } from "../jobs/settle.ts";
 import { bookUnreservedPrint } from "../jobs/unreserved-prints.ts";
 import { requestPrintApproval } from "../limits/print-approvals.ts";
+import { assertAccounts } from "../money/account-assertions.ts";
 import { bookGrantsOf } from "../money/grant-booking.ts";
 import { holdPayment } from "../money/held-payments.ts";
 import { openPurse } from "../money/holds.ts";
@@ -87,6 +88,7 @@ export function bookFact(view: View, context: BookingContext): void {
     "an amount below nothing, which would make money",
   );
   handlerOf(fact.kind)(view, fact, context);
+  assertAccounts(view);
 }
 
 const handlerOf = <K extends JournalFact["kind"]>(kind: K): FactHandler<K> => factHandlers[kind];
@@ -298,7 +300,7 @@ function reserveHold(view: View, hold: Hold): Hold {
   const amount = account.limited
     ? money(Math.max(0, Math.min(hold.amount, availableCredit(account))))
     : hold.amount;
-  view.put(keys.account(account.id), { ...account, reserved: money(account.reserved + amount) });
+  view.put(keys.account(account.id), reserve(account, amount));
   return { ...hold, amount };
 }
 

@@ -1,6 +1,7 @@
 // Books a box's journal. Each entry is booked once and in order, and none is refused.
 
 import type { PassphraseHashes } from "#domain/boxes/nightly-backup.ts";
+import { Bug } from "#domain/bug.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -86,6 +87,7 @@ function bookEntry(view: View, entry: JournalEntry, epoch: number): void {
   try {
     view.part({ at }, (part) => bookFact(part, { entry, epoch, now: view.at }));
   } catch (error) {
+    if (error instanceof Bug) view.stamp.onBug?.(error);
     const description = `entry ${entry.sequence} of ${view.box} (${entry.fact.kind}): ${errorMessage(error)}`;
     view.part({ at }, (part) => auditSuspense(part, "", description));
   }
