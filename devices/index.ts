@@ -17,7 +17,7 @@ export type { DropReason } from "./drop-reason.ts";
 export type { DeviceFault, DeviceFaultCode } from "./faults.ts";
 export type { PadKey } from "./pad-key.ts";
 export type { CoinLine } from "./payments/cctalk/survey.ts";
-export { isPaymentFault, paymentFaultCodes } from "./payments/faults.ts";
+export { paymentFaultCodes } from "./payments/faults.ts";
 export { type NamedDevice, type Plan, type PlanProblem, planDevices } from "./plan.ts";
 export { listDrivers } from "./registry.ts";
 export {

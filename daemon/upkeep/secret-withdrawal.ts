@@ -43,18 +43,19 @@ export async function withdrawSecrets(parts: WithdrawalParts): Promise<void> {
   await accounting.execute({ name: "end-secret-withdrawal", by });
 }
 
+type ExposedSecret = SiteSecret & { readonly kind: "setting" | "provider" | "source" | "webhook" };
+
 /** Says whether observers were given a secret up to release 0.4, and are no longer. */
-const wasAtObservers = ({ kind, name, observers }: SiteSecret): boolean =>
-  kind === "setting"
-    ? name === libraryPassword
-    : observers !== "all" && (kind === "provider" || kind === "source" || kind === "webhook");
+export function wasAtObservers(secret: SiteSecret): secret is ExposedSecret {
+  const { kind, name, observers } = secret;
+  if (kind === "setting") return name === libraryPassword;
+  return observers !== "all" && (kind === "provider" || kind === "source" || kind === "webhook");
+}
 
 /** Lists the secrets that still have a value which a stolen box held or, without one, observers. Only a voter finds any. */
 export function listUnchangedSecrets(parts: SecretParts, stolenWith?: BoxId): SiteSecret[] {
   const exposed = parts.accounting.query({ name: "exposed-secrets" });
   const held = new Set(exposed.flatMap((each) => (each.stolenWith === stolenWith ? each.fingerprint : [])));
   if (held.size === 0) return [];
-  return listSiteSecrets(parts).filter(
-    (secret) => held.has(secret.fingerprint) && (stolenWith || wasAtObservers(secret)),
-  );
+  return listSiteSecrets(parts).filter(({ fingerprint }) => held.has(fingerprint));
 }

@@ -31,6 +31,3 @@ export const paymentFaultCodes = [
 ] as const;
 
 export type PaymentFaultCode = (typeof paymentFaultCodes)[number];
-
-export const isPaymentFault = (code: string | undefined): code is PaymentFaultCode =>
-  paymentFaultCodes.some((each) => each === code);

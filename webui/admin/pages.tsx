@@ -12,6 +12,7 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import type { HelpAddress } from "#help/chapters.ts";
+import { isAmong } from "#words/finding-codes.ts";
 import { backupPages } from "./backup/pages.tsx";
 import { boxRecords, clusterPages, statusPages } from "./cluster/pages.tsx";
 import { ledgerPages, refundPages, vatPages } from "./credit/pages.tsx";
@@ -226,10 +227,8 @@ export function findFix(code: string, subject = ""): FixLink | undefined {
   const setting = findSettingLink(`doctor.${code}`);
   if (setting !== undefined)
     return { at: setting, label: "admin.fix.setting", permissions: ["settings.change"] };
-  const matches = (known: string | RegExp): boolean =>
-    typeof known === "string" ? known === code : known.test(code);
   for (const page of consolePages) {
-    const fix = page.fixes?.find(({ codes }) => codes.some(matches));
+    const fix = page.fixes?.find(({ codes }) => isAmong(code, codes));
     if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label, permissions: page.permissions };
   }
   return undefined;

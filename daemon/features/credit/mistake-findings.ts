@@ -8,13 +8,6 @@ import { formatMoney } from "#words/format.ts";
 import type { Language } from "#words/say.ts";
 import { sumDebits, sumVat } from "./book-mistakes.ts";
 
-interface MistakeFinding {
-  readonly level: "needs" | "advice";
-  readonly code: string;
-  readonly facts?: Readonly<Record<string, string | number>>;
-  readonly command?: string;
-}
-
 /**
  * How long an API request waits for the check of the ledger for mistakes. The first check of a large ledger
  * takes longer and continues in the background, and a later request gets the result.
@@ -26,9 +19,9 @@ const maxNamed = 5;
  * Returns diagnostic findings about wrong VAT and unpaid amounts, and about cash till entries that make the yearly archive fail
  * verification.
  */
-export async function mistakeFindings(core: Core, language: Language): Promise<readonly MistakeFinding[]> {
+export async function mistakeFindings(core: Core, language: Language) {
   const all = await reviewWithin(core, reviewWaitMs);
-  if (!all) return [{ level: "advice", code: "books-in-review" }];
+  if (!all) return [{ level: "advice", code: "books-in-review" } as const];
   const formatNames = (names: readonly string[]): string =>
     [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ["…"] : [])].join(", ");
   const taxed = all.filter(({ vat }) => vat);
@@ -46,10 +39,10 @@ export async function mistakeFindings(core: Core, language: Language): Promise<r
     },
     { code: "archive-receipts", facts: { n: receipts.length, receipts: formatNames(receipts) } },
     { code: "archive-lines", facts: { n: rows.length, rows: formatNames(rows) } },
-  ];
+  ] as const;
   return found
     .filter(({ facts }) => facts.n > 0)
-    .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }));
+    .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }) as const);
 }
 
 /**

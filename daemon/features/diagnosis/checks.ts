@@ -7,6 +7,7 @@ import { mistakeFindings } from "#features/credit/index.ts";
 import { printerTitles } from "#http/printer-titles.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import type { Key } from "#words/en.ts";
+import { type FindingCode, topicOf } from "#words/finding-codes.ts";
 import { fill, isKey, type Language } from "#words/say.ts";
 import { checkAbsentBoxes, checkReturnedBoxes } from "./findings/boxes.ts";
 import {
@@ -198,7 +199,7 @@ export function toFindingViews(
   const members = core.accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   const box = members.find(({ id }) => id === core.box)?.name ?? "";
   // Restoring a backup repairs a box that works alone, but would take all the others back in time.
-  const remedyKeyOf = (code: string): Key => {
+  const remedyKeyOf = (code: FindingCode): Key => {
     const key = `doctor.${code}.remedy.cluster`;
     return members.length > 1 && isKey(key) ? key : (`doctor.${code}.remedy` as Key);
   };
@@ -208,13 +209,13 @@ export function toFindingViews(
     ...defined({ subject }),
     // The problem's description shows the printer's display title. The suggested remedy uses the printer's
     // name, because commands need the name.
-    sentence: fill(language, `doctor.${code}` as Key, {
+    sentence: fill(language, `doctor.${code}`, {
       ...facts,
-      ...(code.startsWith("printer-") && subject !== undefined && titles[subject] !== undefined
+      ...(topicOf(code) === "printer" && subject !== undefined && titles[subject] !== undefined
         ? { name: titles[subject] }
         : {}),
     }),
-    remedy: remedy ?? fill(language, remedyKeyOf(code), { box, ...defined({ subject }), ...facts }),
+    remedy: remedy ?? fill(language, remedyKeyOf(code), { box, ...facts }),
     ...defined({ command }),
   }));
 }

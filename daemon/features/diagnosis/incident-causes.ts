@@ -1,17 +1,28 @@
 // Says which findings follow from another, so that one cause sends one mail. All of them stay in the list.
 import { isOverdue } from "#domain/boxes/rollout.ts";
 import type { BoxId, PrinterName } from "#domain/ids.ts";
+import { type FindingSet, isAmong, type ReportedCode } from "#words/finding-codes.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 
 /** For a finding's code, the codes of those that explain it. */
-const causes: Readonly<Record<string, RegExp>> = {
-  "cluster-fragile": /^(box-(silent|away|awaited|expired|dead|unlisted|outdated|clock)|voters-unlinked)$/,
-  "time-stepped": /^clocks-differ$/,
-  "time-back": /^clocks-differ$/,
-  "books-stopped": /^disk-low$/,
-  "mail-full": /^mail-stuck$/,
-  "printer-supply": /^printer-stopped$/,
+const causes: Readonly<Partial<Record<ReportedCode, FindingSet>>> = {
+  "cluster-fragile": [
+    "box-silent",
+    "box-away",
+    "box-awaited",
+    "box-expired",
+    "box-dead",
+    "box-unlisted",
+    "box-outdated",
+    "box-clock",
+    "voters-unlinked",
+  ],
+  "time-stepped": ["clocks-differ"],
+  "time-back": ["clocks-differ"],
+  "books-stopped": ["disk-low"],
+  "mail-full": ["mail-stuck"],
+  "printer-supply": ["printer-stopped"],
 };
 
 /** Returns the box that restarts for the cluster's update, until its turn is overdue. */
@@ -70,7 +81,7 @@ export function hasOtherCause(
   }
   return findings.some(
     (other) =>
-      causes[code]?.test(other.code) &&
+      isAmong(other.code, causes[code]) &&
       (subject === undefined || subject === other.subject) &&
       canCause(other),
   );

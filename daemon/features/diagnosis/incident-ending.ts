@@ -1,6 +1,7 @@
 // Says which findings are incidents, and how one ends. That its finding is gone does not show that it was solved.
 import type { PrinterName } from "#domain/ids.ts";
 import { minuteMs } from "#domain/time-units.ts";
+import { type FindingSet, type FindingTopic, isAmong, topicOf } from "#words/finding-codes.ts";
 import { maxNamesShown, parseFindingId } from "./findings/finding.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
@@ -25,7 +26,7 @@ interface Evidence {
 const rediscoveryMs = 10 * minuteMs;
 
 /** Steps of a setup that is under way, a list of people's names, and what `outage-mail.ts` sends. */
-const neverRecorded: ReadonlySet<string> = new Set([
+const neverRecorded: FindingSet = [
   "no-price",
   "no-printer",
   "no-queue",
@@ -37,22 +38,21 @@ const neverRecorded: ReadonlySet<string> = new Set([
   "login-shared",
   "terminal-split",
   "box-cut-off",
-]);
+];
 
 export const isIncident = ({ level, code }: FindingView): boolean =>
-  level === "needs" && !neverRecorded.has(code);
-
-/** The first word of a code. A finding that gets worse keeps it, as `certificate-ends` and `certificate-ended` do. */
-export const topicOf = (code: string): string => code.split("-")[0] ?? "";
+  level === "needs" && !isAmong(code, neverRecorded);
 
 export function judgeEnding(id: string, evidence: Evidence): Ending {
-  const { findings, wasSeen, uptimeMs } = evidence;
+  const { context, findings, wasSeen, uptimeMs } = evidence;
   const { code, subject } = parseFindingId(id);
   const continuesIt = (other: FindingView): boolean =>
     other.subject === subject &&
     (other.code === code || (isIncident(other) && topicOf(other.code) === topicOf(code)));
   if (findings.some((other) => other.code === "check-failed" || continuesIt(other))) return "open";
   if (code === "books-unsound") return evidence.status.books.verified?.ok ? "solved" : "open";
+  const { libraryService } = context;
+  if (isAmong(code, libraryService?.findings) && !libraryService?.isOn(context)) return "unsolved";
   const observed = observers[topicOf(code)]?.(evidence, subject ?? "");
   if (observed) return observed;
   // Some checks name only the first few subjects.
@@ -65,9 +65,9 @@ export function judgeEnding(id: string, evidence: Evidence): Ending {
 type Observer = (evidence: Evidence, subject: string) => Ending | undefined;
 
 const openWhile =
-  (codes: RegExp): Observer =>
+  (...codes: FindingSet): Observer =>
   ({ findings }) =>
-    findings.some(({ code }) => codes.test(code)) ? "open" : undefined;
+    findings.some(({ code }) => isAmong(code, codes)) ? "open" : undefined;
 
 const observeBox: Observer = ({ context: { accounting, cluster, box } }, name) => {
   const named = accounting.query({ name: "boxes" }).filter((each) => each.name === name && !each.removed);
@@ -76,7 +76,7 @@ const observeBox: Observer = ({ context: { accounting, cluster, box } }, name) =
   return named.every(({ id }) => id === box || answering.includes(id)) ? "solved" : "open";
 };
 
-const observers: Readonly<Record<string, Observer>> = {
+const observers: Readonly<Partial<Record<FindingTopic, Observer>>> = {
   box: observeBox,
   printer: ({ context, status }, name) => {
     const printer = context.accounting.query({ name: "printer", printer: name as PrinterName });
@@ -101,7 +101,6 @@ const observers: Readonly<Record<string, Observer>> = {
     context.accounting.query({ name: "providers" }).some((each) => each.name === name && each.offered)
       ? undefined
       : "unsolved",
-  library: ({ context }) => (context.config.library.url === undefined ? "unsolved" : undefined),
   certificate: ({ context }) => (context.certificates.state().inForce ? "solved" : "unsolved"),
   // Saving the plan clears its failure before any backup is made.
   backup: ({ context, since }) =>
@@ -115,17 +114,17 @@ const observers: Readonly<Record<string, Observer>> = {
   update: () => "unsolved",
   // Links, clocks and disks are measured anew after a restart, which is often part of their repair.
   voters: (evidence, subject) =>
-    openWhile(/^box-(silent|away)$/)(evidence, subject) ??
+    openWhile("box-silent", "box-away")(evidence, subject) ??
     (evidence.context.cluster.contact().mayFail > 0 ? "solved" : undefined),
   clocks: (evidence, subject) =>
-    openWhile(/^box-(silent|away|clock)$/)(evidence, subject) ??
+    openWhile("box-silent", "box-away", "box-clock")(evidence, subject) ??
     (evidence.context.cluster.contact().answering.length > 0 ? "solved" : undefined),
   disk: () => "solved",
-  store: openWhile(/^store-full$/),
-  time: openWhile(/^time-/),
-  mail: openWhile(/^(mail-stuck|mailbox-unread)$/),
-  books: openWhile(/^books-in-review$/),
-  archive: openWhile(/^books-in-review$/),
+  store: openWhile("store-full"),
+  time: openWhile("time-*"),
+  mail: openWhile("mail-stuck", "mailbox-unread"),
+  books: openWhile("books-in-review"),
+  archive: openWhile("books-in-review"),
   // These leave the list with time, whether or not anybody acted.
   overrun: () => "unsolved",
   documents: () => "unsolved",

@@ -2,13 +2,14 @@
 import { type IncidentTexts, isIncidentMailDue } from "#domain/reports/mail-queue.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
+import { type FindingTopic, isAmong, topicOf } from "#words/finding-codes.ts";
 import { type Language, languages, say } from "#words/index.ts";
 import { checkBox, checkSite } from "./checks.ts";
 import { explainFinding } from "./explanation.ts";
 import { nameBoxes } from "./findings/cluster.ts";
 import { identifyFinding, parseFindingId } from "./findings/finding.ts";
 import { hasOtherCause, isCutOffByUpdate, listLostTogether } from "./incident-causes.ts";
-import { isIncident, judgeEnding, topicOf } from "./incident-ending.ts";
+import { isIncident, judgeEnding } from "./incident-ending.ts";
 import { dropUnsentOutageMail, mailEndOfOutage, mailOutage, readMailedOutage } from "./outage-mail.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
@@ -18,7 +19,7 @@ const checkIntervalMs = 30_000;
 const settleMs = 4_000;
 /** The same for the links between boxes, which a restart or an election breaks for a moment. */
 const linkSettleMs = 15_000;
-const linkTopics: ReadonlySet<string> = new Set(["box", "cluster", "voters", "terminal"]);
+const linkTopics: ReadonlySet<FindingTopic> = new Set(["box", "cluster", "voters", "terminal"]);
 /** How long the effects of a cause may outlast it, until printers and servers have been asked again. */
 const afterEffectMs = 120_000;
 /** A finding that begins this long after its possible cause is news, or has another. */
@@ -188,7 +189,10 @@ async function collectFindings(context: DiagnosisContext) {
 /** Another box may send the mail, so it names this one, unless it is about a printer or names boxes. */
 function nameThisBox(context: DiagnosisContext, finding: FindingView, language: Language): FindingView {
   const { code, sentence } = finding;
-  if (/^(printer|box|clocks)-/.test(code) || context.accounting.query({ name: "boxes" }).length < 2)
+  if (
+    isAmong(code, ["printer-*", "box-*", "clocks-*"]) ||
+    context.accounting.query({ name: "boxes" }).length < 2
+  )
     return finding;
   return {
     ...finding,

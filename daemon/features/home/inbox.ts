@@ -19,6 +19,7 @@ import { countWaitingJobs, listCurrentAlerts } from "#features/printers/index.ts
 import { listOpenShortages } from "#features/tills/index.ts";
 import { restrictToScope } from "#http/operator-scope.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import { isAmong } from "#words/finding-codes.ts";
 import type { Language } from "#words/say.ts";
 import type { InboxQuery } from "./routes.ts";
 import type { HomeContext, InboxView, TaskView } from "./service.ts";
@@ -94,7 +95,8 @@ function foldFindings(tasks: Tasks): Tasks {
 async function listFindingTasks(context: HomeContext, language: Language, printers: Tasks): Promise<Tasks> {
   const broken = new Set(printers.flatMap((task) => (task.kind === "printer" ? [task.printer] : [])));
   const isShown = ({ code, subject = "" }: FindingView): boolean =>
-    code === "approvals-wait" || (/^printer-(stopped|unreachable)$/.test(code) && broken.has(subject));
+    code === "approvals-wait" ||
+    (isAmong(code, ["printer-stopped", "printer-unreachable"]) && broken.has(subject));
   return (await listFindings(context, language, "recent"))
     .filter((finding) => !isShown(finding))
     .map((finding) => ({ kind: "finding", finding, why: explainFinding(language, finding) }));

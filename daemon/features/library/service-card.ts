@@ -54,7 +54,7 @@ function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Con
 }
 
 export const describeLibrary = (system: Pick<Library, "test" | "lastProblem">): ServiceEntry<Core> => ({
-  findings: /^library-/,
+  findings: ["library-*"],
   *check(language) {
     const problem = system.lastProblem();
     if (problem)

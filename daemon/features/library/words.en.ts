@@ -4,6 +4,7 @@ export const library = {
   "refused.library-away": "Library cards can't be checked right now. Try later, or ask at the desk.",
   "refused.patron-taken": "Another account here has this card's number. Ask at the desk.",
   "refused.patron-without-pin": "No PIN protects this card. Ask for one at the desk.",
+  "doctor.library-away": "The last request to the library system failed.",
   "cli.help.library": "The library system that checks patrons' cards, by SIP2",
   "cli.help.library.set": "Sets its address, the account and the blocks",
   "cli.help.library.show": "Shows how it is set up",

@@ -8,6 +8,7 @@ export const library: Translation<typeof english> = {
     "Impossible de vérifier les cartes de bibliothèque. Réessayez plus tard, ou voyez l'accueil.",
   "refused.patron-taken": "Un autre compte porte ici le numéro de cette carte. Voyez l'accueil.",
   "refused.patron-without-pin": "Aucun PIN ne protège cette carte. Demandez-en un à l'accueil.",
+  "doctor.library-away": "La dernière demande au système de bibliothèque a échoué.",
   "cli.help.library": "Le système de bibliothèque qui vérifie les cartes, par SIP2",
   "cli.help.library.set": "Règle son adresse, le compte et les blocages",
   "cli.help.library.show": "Affiche ses réglages",

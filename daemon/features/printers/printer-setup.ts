@@ -89,7 +89,7 @@ export function probePrinter(
       if (error.trouble === "printer-replaced") return say(language, "doctor.printer-replaced", { name });
       const { trouble = "printer-unreachable" } = error;
       return isSilence([trouble])
-        ? say(language, "doctor.printer-silent", { uri })
+        ? say(language, "printer.saved-but-silent", { uri })
         : troubleSentence(language, trouble);
     },
   );

@@ -1,6 +1,4 @@
 // Builds the `quoin doctor` finding for a device that is not ready: its code, its details and its message.
-import { isPaymentFault } from "#devices/index.ts";
-import type { Key } from "#words/en.ts";
 import { nameDeviceInFull } from "#words/printing/device-names.ts";
 import { fill, type Language } from "#words/say.ts";
 import type { DeviceCondition } from "./terminal-access.ts";
@@ -15,19 +13,16 @@ export const deviceFacts = (device: DeviceCondition, language: Language) => ({
 export function describeDeviceFault(device: DeviceCondition, language: Language): string {
   if (device.state === "absent")
     return fill(language, device.fault ? "payment-device.absent" : "payment-device.starting", {});
-  const key = `doctor.${deviceFindingCode(device)}`;
-  return [key, `${key}.remedy`]
-    .map((each) => fill(language, each as Key, deviceFacts(device, language)))
-    .join(" ");
+  const key = `doctor.${deviceFindingCode(device)}` as const;
+  const facts = deviceFacts(device, language);
+  return `${fill(language, key, facts)} ${fill(language, `${key}.remedy`, facts)}`;
 }
 
-export function deviceFindingCode({ state, fault, debianPackage }: DeviceCondition): string {
+export function deviceFindingCode({ state, fault = "broken", debianPackage }: DeviceCondition) {
   if (state === "absent") return "device-absent";
   if (debianPackage !== undefined) return "device-package";
   if (fault === "profile-missing") return "device-profile";
-  if (fault === "cards-empty" || fault === "card-lost" || isPaymentFault(fault)) return `device-${fault}`;
-  if (fault?.startsWith("reader-") || fault?.startsWith("pcscd-")) return `device-${fault}`;
-  if (fault === "ambiguous" || fault === "not-allowed" || fault === "address-closed")
-    return `device-${fault}`;
-  return fault === "library-missing" ? "device-library" : "device-failed";
+  if (fault === "library-missing") return "device-library";
+  if (fault === "broken" || fault === "gone" || fault === "absent") return "device-failed";
+  return `device-${fault}` as const;
 }

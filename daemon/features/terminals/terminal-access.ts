@@ -1,5 +1,5 @@
 // The running terminals of this box and their devices, as the API uses them.
-import type { CardFormProblem, CoinLine } from "#devices/index.ts";
+import type { CardFormProblem, CoinLine, DeviceFaultCode } from "#devices/index.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import type { CardForm } from "#domain/printers/reader-profile.ts";
 import type { Refusal } from "#domain/refusal.ts";
@@ -111,8 +111,7 @@ export interface DeviceCondition {
   readonly name: string;
   readonly kind: string;
   readonly state: "ready" | "absent" | "failed";
-  /** Fault of the device, by its code in `devices/faults.ts`. */
-  readonly fault?: string;
+  readonly fault?: DeviceFaultCode | "profile-missing" | "cards-empty" | "card-lost";
   /** Detail of the fault: the path concerned, or the system's error message. */
   readonly problem?: string;
   /** The Debian package whose installation fixes the fault. */

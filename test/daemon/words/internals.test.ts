@@ -11,6 +11,7 @@ import { refusalProblem, refuseFields } from "#http/error-responses.ts";
 import { nameActor } from "#words/actors.ts";
 import { catalogueOf } from "#words/catalogues.ts";
 import { settings as englishSettings } from "#words/en/settings.ts";
+import type { FindingCode } from "#words/finding-codes.ts";
 import { settings as frenchSettings } from "#words/fr/settings.ts";
 import { allLanguages } from "#words/index.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
@@ -33,7 +34,9 @@ test("no text in any language has a setting's key, a route, a command, or Englis
       .flatMap(([key, text]) => {
         const [, code] = /^doctor\.(.+)\.remedy$/.exec(key) ?? [];
         return listWordings(text)
-          .map((wording) => (code ? explainFinding(language, { code, remedy: wording }) : wording))
+          .map((wording) =>
+            code ? explainFinding(language, { code: code as FindingCode, remedy: wording }) : wording,
+          )
           .flatMap((shown) => findInternals(shown, language).map((found) => `${language} ${key}: ${found}`));
       }),
   );

@@ -209,7 +209,7 @@ test("a mail's subject tells its finding, its boxes and whether it is solved", (
 
 test("a finding of two boxes is a claim of each, and advice is none", () => {
   const sentence = say("en", "findings.at", { names: "box1, box3", sentence: "Gone." });
-  const finding = { code: "box-silent", subject: "box2", sentence, remedy: "", boxes: ["a", "c"] };
+  const finding = { code: "box-silent" as const, subject: "box2", sentence, remedy: "", boxes: ["a", "c"] };
   const names = new Map([
     ["a", "box1"],
     ["c", "box3"],

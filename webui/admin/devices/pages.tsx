@@ -12,8 +12,8 @@ export const devicePages: readonly ConsolePage[] = [
     help: "terminals#places",
     fixes: [
       { codes: ["terminal-unserved", "terminal-split"], label: "admin.fix.terminal", at: terminalUrl },
-      { codes: [/^device-/], label: "admin.fix.device", at: terminalUrl },
-      { codes: [/^copier-/], label: "admin.fix.copier", at: copierUrl },
+      { codes: ["device-*"], label: "admin.fix.device", at: terminalUrl },
+      { codes: ["copier-*"], label: "admin.fix.copier", at: copierUrl },
     ],
     Page: lazySection(() => import("./devices.tsx").then((file) => file.DevicesPage)),
   },

@@ -13,7 +13,13 @@ export const directoryPages: readonly ConsolePage[] = [
     help: "directories#sources",
     fixes: [
       {
-        codes: ["source-awaits", "source-problem", "source-secret-ends", "secret-exposed-source"],
+        codes: [
+          "source-awaits",
+          "source-problem",
+          "source-secret-ends",
+          "source-certificate-ends",
+          "secret-exposed-source",
+        ],
         label: "admin.fix.source",
         at: sourceUrl,
       },

@@ -10,15 +10,9 @@ import { formatDate } from "#words/format.ts";
 import type { Language } from "#words/index.ts";
 import { fill } from "#words/say.ts";
 import { checkDataDirectory } from "../findings/data-directory.ts";
-import { type FindingFacts, urgentFinding } from "../findings/finding.ts";
+import type { FindingFacts } from "../findings/finding.ts";
 import { checkOfficePackages } from "../findings/machine.ts";
 import type { FindingView } from "../routes/status.ts";
-
-const adviceFinding = (code: string, facts: FindingFacts["facts"] = {}): FindingFacts => ({
-  level: "advice",
-  code,
-  facts,
-});
 
 /** Node version that the code is written for. */
 const requiredNodeMajor = 24;
@@ -41,20 +35,22 @@ export async function checkMachine(
     ...(await checkClock(io.clock.now(), language)),
     ...(box === "answers" ? [] : await checkDataDirectory(data, keepFreeBytes)),
   ];
-  for (const problem of problems) findings.push(urgentFinding("config-invalid", { problem }));
-  if (box === "silent") findings.push(urgentFinding("no-answer", { socket: join(data, "quoin.sock") }));
+  for (const problem of problems)
+    findings.push({ level: "needs", code: "config-invalid", facts: { problem } });
+  if (box === "silent")
+    findings.push({ level: "needs", code: "no-answer", facts: { socket: join(data, "quoin.sock") } });
   // A running box checks for itself that the external programs and network ports it needs are available. If
   // the box is not running, check them here instead, to show what the box would find when it starts.
   if (box === "absent")
     findings.push(
-      urgentFinding("not-running", { data }),
+      { level: "needs", code: "not-running", facts: { data } },
       ...(await checkTools()),
       ...(await checkPorts(listens)),
     );
   return findings.map(({ level, code, facts = {} }) => ({
     level,
     code,
-    sentence: fill(language, `doctor.${code}` as Key, facts),
+    sentence: fill(language, `doctor.${code}`, facts),
     remedy: fill(language, `doctor.${code}.remedy` as Key, facts),
   }));
 }
@@ -62,7 +58,7 @@ export async function checkMachine(
 const checkNodeVersion = (version: string): FindingFacts[] =>
   Number(version.replace(/^v/, "").split(".")[0]) === requiredNodeMajor
     ? []
-    : [adviceFinding("node-old", { version, needed: String(requiredNodeMajor) })];
+    : [{ level: "advice", code: "node-old", facts: { version, needed: String(requiredNodeMajor) } }];
 
 /**
  * Checks the system clock, because accounting depends on the order of events, and receipts and quotas on the
@@ -70,20 +66,20 @@ const checkNodeVersion = (version: string): FindingFacts[] =>
  */
 async function checkClock(now: number, language: Language): Promise<FindingFacts[]> {
   if (now < earliestPlausibleMs || now > latestPlausibleMs)
-    return [urgentFinding("clock-wrong", { date: formatDate(language, now) })];
+    return [{ level: "needs", code: "clock-wrong", facts: { date: formatDate(language, now) } }];
   const synchronised = await readProgramOutput("timedatectl", [
     "show",
     "--property=NTPSynchronized",
     "--value",
   ]);
-  return synchronised?.trim() === "no" ? [adviceFinding("clock-unsynchronised")] : [];
+  return synchronised?.trim() === "no" ? [{ level: "advice", code: "clock-unsynchronised" }] : [];
 }
 
 async function checkTools(): Promise<FindingFacts[]> {
   const findings = await checkOfficePackages();
-  if ((await findProgram("pdftoppm")) === undefined) findings.push(adviceFinding("no-poppler"));
+  if ((await findProgram("pdftoppm")) === undefined) findings.push({ level: "advice", code: "no-poppler" });
   const level = rateSandbox(await findSandbox());
-  if (level !== "full") findings.push(adviceFinding(`sandbox-${level}`));
+  if (level !== "full") findings.push({ level: "advice", code: `sandbox-${level}` });
   return findings;
 }
 
@@ -92,7 +88,7 @@ async function checkPorts(listens: Settings["listens"]): Promise<FindingFacts[]>
   const findings: FindingFacts[] = [];
   for (const { option, host, port } of listens) {
     if (port !== 0 && !(await isPortFree(host, port)))
-      findings.push(urgentFinding("port-taken", { address: `${host}:${port}`, option }));
+      findings.push({ level: "needs", code: "port-taken", facts: { address: `${host}:${port}`, option } });
   }
   return findings;
 }

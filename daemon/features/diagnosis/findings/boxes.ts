@@ -7,7 +7,7 @@ import { dayMs } from "#domain/time-units.ts";
 import { formatDate, formatMoney } from "#words/format.ts";
 import { type Language, say } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
-import { type FindingFacts, maxNamesShown, urgentFinding } from "./finding.ts";
+import { type FindingFacts, maxNamesShown } from "./finding.ts";
 
 /** How long a box's return is reported. */
 const returnShownMs = 7 * dayMs;
@@ -17,7 +17,7 @@ export function* checkAbsentBoxes(context: DiagnosisContext, language: Language)
   const shutOut = cluster.shutOut();
   const isShutOut = cutOff.shutOut() !== undefined;
   for (const { name, why, replacedBy } of shutOut) {
-    const code = replacedBy ? "box-replaced" : `box-${why}`;
+    const code = replacedBy ? "box-replaced" : (`box-${why}` as const);
     // A removed box that calls in may be in a thief's hands.
     const remedy = code === "box-removed" && !isShutOut ? say(language, "findings.removed-calls") : undefined;
     yield { level: "needs", code, subject: name, facts: { name }, ...defined({ remedy }) };
@@ -25,7 +25,7 @@ export function* checkAbsentBoxes(context: DiagnosisContext, language: Language)
   if (isShutOut) return;
   const { cutOffSince } = cluster.contact();
   if (cutOffSince !== undefined)
-    yield urgentFinding("box-cut-off", { since: formatDate(language, cutOffSince, zone) });
+    yield { level: "needs", code: "box-cut-off", facts: { since: formatDate(language, cutOffSince, zone) } };
   const silent = new Set(cluster.silent().map(({ id }) => id));
   for (const { id, name, awaited, removed, saidAt = clock.now() } of accounting.query({ name: "boxes" })) {
     if (

@@ -7,7 +7,7 @@ import { backupFailureFacts } from "#words/problems/backup-failure.ts";
 import { type Language, say } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
-import { type FindingFacts, urgentFinding } from "./finding.ts";
+import type { FindingFacts } from "./finding.ts";
 
 /**
  * How full the replicated store must be, in percent, before the box warns. The store is normally far emptier,
@@ -30,9 +30,9 @@ export function* checkBackups(context: DiagnosisContext, language: Language): It
   // Money needs a backup at once. A site that charges nothing has its first week to set one up.
   if (!books.hasMoney() && now - (accounting.query({ name: "claimed" }) ?? now) <= backupOldMs) return;
   const plan = accounting.query({ name: "nightly-backup" });
-  if (plan && isOnOwnDisk(plan)) yield urgentFinding("backup-own-disk");
-  else if (at === undefined) yield urgentFinding("backup-none");
-  else yield urgentFinding("backup-old", { at: formatDate(language, at, zone) });
+  if (plan && isOnOwnDisk(plan)) yield { level: "needs", code: "backup-own-disk" };
+  else if (at === undefined) yield { level: "needs", code: "backup-none" };
+  else yield { level: "needs", code: "backup-old", facts: { at: formatDate(language, at, zone) } };
 }
 
 function* checkNightlyBackup(

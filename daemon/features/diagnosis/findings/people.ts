@@ -131,13 +131,13 @@ export function* checkUserSources(
   for (const { name: subject, title: name = subject, paused } of accounting.query({ name: "sources" })) {
     const { awaits, problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
     if (awaits !== undefined)
-      yield { level: "needs", code: "source-awaits", subject, facts: { name, n: awaits } };
+      yield { level: "needs", code: "source-awaits", subject, facts: { name, subject, n: awaits } };
     else if (problem !== undefined && !paused)
       yield {
         level: "needs",
         code: "source-problem",
         subject,
-        facts: { name, problem: describeSourceProblem(language, problem, detail) },
+        facts: { name, subject, problem: describeSourceProblem(language, problem, detail) },
       };
   }
 }

@@ -1,7 +1,6 @@
 // Findings about printers, queues, copiers, the devices of terminals, and jobs.
 
 import type { Core } from "#core.ts";
-import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { hasStrength } from "#domain/jobs/job.ts";
 import { money } from "#domain/money/money.ts";
@@ -35,18 +34,11 @@ const reviewWindowMs = 7 * 24 * 60 * 60_000;
  * pages than the box had reserved credit for. It names the newest; the page of queues lists them all.
  */
 export function* checkOverruns(core: Core): Iterable<FindingFacts> {
-  for (const { job, login, userName = login, printer, counted, reserved } of listOverruns(
-    core,
-    maxNamesShown,
-  )) {
-    const facts = {
-      job,
-      counted,
-      reserved,
-      printer: printerDisplayName(core, printer as PrinterName),
-      ...defined({ login: userName }),
-    };
-    yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
+  for (const { job, login, userName, printer, counted, reserved } of listOverruns(core, maxNamesShown)) {
+    const facts = { job, counted, reserved, printer: printerDisplayName(core, printer as PrinterName) };
+    if (login === undefined) yield { level: "needs", code: "overrun-unowned", subject: job, facts };
+    else
+      yield { level: "needs", code: "overrun", subject: job, facts: { ...facts, login: userName ?? login } };
   }
 }
 
@@ -150,7 +142,7 @@ export function* checkPrinters(core: Core, status: BoxStatus, language: Language
 
 /** Reports a printer that is not known to print: its calibration failed, is unconfirmed, or was never made. */
 function* checkCalibration(printer: Printer, language: Language): Iterable<FindingFacts> {
-  const { name, uri, calibration } = printer;
+  const { name, calibration } = printer;
   if (calibration?.failure !== undefined)
     yield {
       level: "needs",
@@ -162,7 +154,7 @@ function* checkCalibration(printer: Printer, language: Language): Iterable<Findi
   else if (listOpenQuestions(calibration).includes("cameOut"))
     yield { level: "advice", code: "printer-test-unconfirmed", subject: name, facts: { name } };
   else if (printer.capabilities && !isCalibrated(printer))
-    yield { level: "advice", code: "printer-uncalibrated", subject: name, facts: { name, uri } };
+    yield { level: "advice", code: "printer-uncalibrated", subject: name, facts: { name } };
 }
 
 /**

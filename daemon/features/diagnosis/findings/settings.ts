@@ -3,7 +3,7 @@ import { settings } from "#config/index.ts";
 import type { Core } from "#core.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { describeSetting } from "#http/change-settings.ts";
-import { listUnchangedSecrets } from "#upkeep/secret-withdrawal.ts";
+import { listUnchangedSecrets, wasAtObservers } from "#upkeep/secret-withdrawal.ts";
 import type { Language } from "#words/say.ts";
 import { type FindingFacts, joinNames } from "./finding.ts";
 
@@ -53,8 +53,9 @@ const listLabels = (names: readonly string[], language: Language): string =>
 
 /** Asks to change each secret that observers held and no longer get. A theft is one finding, which leads to its list. */
 export function* checkExposedSecrets(core: Core): Iterable<FindingFacts> {
-  for (const { kind, name, title } of listUnchangedSecrets(core))
-    yield { level: "advice", code: `secret-exposed-${kind}`, subject: name, facts: { name: title } };
+  for (const { kind, name, title } of listUnchangedSecrets(core).filter(wasAtObservers))
+    if (kind === "setting") yield { level: "advice", code: "secret-exposed-setting", subject: name };
+    else yield { level: "advice", code: `secret-exposed-${kind}`, subject: name, facts: { name: title } };
   for (const { id, name, stolen, removed } of core.accounting.query({ name: "boxes" })) {
     if (stolen && listUnchangedSecrets(core, id).length > 0)
       yield { level: "needs", code: "secrets-stolen", subject: id, facts: { name } };

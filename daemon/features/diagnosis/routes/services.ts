@@ -3,6 +3,7 @@ import { z } from "zod";
 import { tabTopics } from "#domain/boxes/place-kind.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { time } from "#http/schemas/shapes.ts";
+import { findingCode } from "./status.ts";
 
 export const serviceNames = [
   "mail",
@@ -34,7 +35,7 @@ const serviceView = z
       ),
     facts,
     finding: z
-      .object({ code: z.string(), sentence: z.string() })
+      .object({ code: findingCode, sentence: z.string() })
       .exactOptional()
       .describe("The most urgent problem of the service."),
     lacks: z

@@ -5,6 +5,7 @@ import { verification } from "#features/credit/routes.ts";
 import { clockView } from "#features/network/routes.ts";
 import { defineRoutes } from "#http/route.ts";
 import { time } from "#http/schemas/shapes.ts";
+import type { ReportedCode } from "#words/finding-codes.ts";
 
 export const statusView = z
   .object({
@@ -76,10 +77,13 @@ export const statusView = z
   .meta({ id: "Status" });
 export type StatusView = z.output<typeof statusView>;
 
+/** Takes any text, because a box also shows what the boxes of another release find. */
+export const findingCode = z.string() as z.ZodType<ReportedCode>;
+
 export const finding = z
   .object({
     level: z.enum(["needs", "advice"]),
-    code: z.string(),
+    code: findingCode,
     subject: z.string().exactOptional(),
     sentence: z.string(),
     remedy: z.string(),

@@ -20,7 +20,7 @@ import type { DiagnosisContext } from "../service.ts";
 import { fail, pass, type ServiceEntry } from "./service-entry.ts";
 
 export const backup: ServiceEntry<DiagnosisContext> = {
-  findings: /^backup-/,
+  findings: ["backup-*"],
   isOn: ({ accounting }) => accounting.query({ name: "nightly-backup" }) !== undefined,
   listFacts({ accounting, clock, zone }, language) {
     const plan = accounting.query({ name: "nightly-backup" });
@@ -59,7 +59,7 @@ export const backup: ServiceEntry<DiagnosisContext> = {
 };
 
 export const network: ServiceEntry<DiagnosisContext> = {
-  findings: /^(certificate-|no-tls$|proxy-|time-)/,
+  findings: ["certificate-*", "no-tls", "proxy-*", "time-*"],
   isOn: () => true,
   listFacts(context, language) {
     const { certificates, config, zone } = context;

@@ -10,7 +10,7 @@ import type { DiagnosisContext } from "../service.ts";
 import { fail, joinTitles, pass, type ServiceEntry } from "./service-entry.ts";
 
 export const mail: ServiceEntry<DiagnosisContext> = {
-  findings: /^mail-/,
+  findings: ["mail-*"],
   isOn: ({ mailer }) => mailer.isSetUp,
   findLack: ({ config }) => (config.mail.server || config.mail.sender ? "service.lacks.server" : undefined),
   listFacts: ({ mailer, config }, language) => [
@@ -39,7 +39,7 @@ export const mail: ServiceEntry<DiagnosisContext> = {
 };
 
 export const mailToPrint: ServiceEntry<DiagnosisContext> = {
-  findings: /^mailbox-/,
+  findings: ["mailbox-*"],
   isOn: ({ config, mailbox }) =>
     mailbox.state() !== undefined ||
     (config.mailToPrint.listen ?? config.mailToPrint.listenTls) !== undefined,
@@ -67,7 +67,7 @@ export const mailToPrint: ServiceEntry<DiagnosisContext> = {
 };
 
 export const copiers: ServiceEntry<DiagnosisContext> = {
-  findings: /^copier-/,
+  findings: ["copier-*"],
   isOn: ({ accounting }) => accounting.query({ name: "copiers" }).length > 0,
   listFacts({ accounting }, language) {
     const all = accounting.query({ name: "copiers" });

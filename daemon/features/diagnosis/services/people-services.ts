@@ -40,7 +40,7 @@ const isReadOverNetwork = ({ kind, paused }: Source): boolean =>
   !paused && (kind === "directory" || kind === "cloud");
 
 export const directory: ServiceEntry<DiagnosisContext> = {
-  findings: /^source-/,
+  findings: ["source-*"],
   isOn: ({ accounting }) => accounting.query({ name: "sources" }).length > 0,
   listFacts({ accounting, clock, zone }, language) {
     const sources = accounting.query({ name: "sources" });
@@ -82,7 +82,7 @@ const listOffered = ({ accounting }: DiagnosisContext): IdentityProvider[] =>
   accounting.query({ name: "providers" }).filter(({ offered }) => offered);
 
 export const signIn: ServiceEntry<DiagnosisContext> = {
-  findings: /^service-/,
+  findings: ["service-*"],
   isOn: () => true,
   listFacts: (context, language) => [
     ["service.fact.by", joinTitles([{ name: say(language, "service.password") }, ...listOffered(context)])],
@@ -115,7 +115,7 @@ export const signIn: ServiceEntry<DiagnosisContext> = {
 };
 
 export const payment: ServiceEntry<DiagnosisContext> = {
-  findings: /^payments-/,
+  findings: ["payments-*"],
   isOn: ({ accounting }) => accounting.query({ name: "payment-contracts" }).length > 0,
   listFacts({ accounting, currency }, language) {
     const contracts = accounting.query({ name: "payment-contracts" });

@@ -2,6 +2,7 @@
 
 import type { Actor } from "#domain/access/actor.ts";
 import type { Key } from "#words/en.ts";
+import type { FindingSet } from "#words/finding-codes.ts";
 import type { Language } from "#words/say.ts";
 import type { FindingFacts } from "../findings/finding.ts";
 
@@ -16,8 +17,8 @@ export interface TestOutcome {
 export type ServiceFact = readonly [label: Extract<Key, `service.fact.${string}`>, text: string];
 
 export interface ServiceEntry<Context> {
-  /** Matches the codes of the findings that concern the service. */
-  readonly findings?: RegExp;
+  /** The findings that concern the service. */
+  readonly findings?: FindingSet;
   /** The findings that the service of an extra makes at this box. Those of the core are in `checks.ts`. */
   readonly check?: (language: Language) => Iterable<FindingFacts>;
   readonly isOn: (context: Context) => boolean;

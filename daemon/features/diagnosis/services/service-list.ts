@@ -5,6 +5,7 @@ import { classifyConnectionError } from "#domain/boxes/connection-failure.ts";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { isAmong } from "#words/finding-codes.ts";
 import { toFullLanguage } from "#words/index.ts";
 import { describeConnectionFailure } from "#words/problems/connection-failure.ts";
 import { type Language, say } from "#words/say.ts";
@@ -82,7 +83,7 @@ async function buildServiceView(
   }
   const plan = entry.planTest(context);
   const test = await findCurrentTest(context, name);
-  const own = findings.filter(({ code }) => entry.findings?.test(code));
+  const own = findings.filter(({ code }) => isAmong(code, entry.findings));
   const finding = own.find(({ level }) => level === "needs") ?? own[0];
   const facts = await entry.listFacts(context, language);
   return {

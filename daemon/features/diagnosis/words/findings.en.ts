@@ -43,7 +43,6 @@ export const findings = {
     "This is normal after a restore: backups hold no documents. Ask their owners to send them again.",
   "doctor.alerts-unaddressed": "Nobody gets the mails about problems.",
   "doctor.alerts-unaddressed.remedy": "Add a mail address to their recipients.",
-  "doctor.library-away": "The last request to the library system failed.",
   "doctor.test-failed": "The last test of “{name}” failed.",
   "doctor.test-failed.remedy": "Read the reason on its card, then test it again.",
   "doctor.check-failed": "A check failed, so problems may be missing from this list.",

@@ -51,7 +51,6 @@ export const findings: Translation<typeof english> = {
     "C'est normal après une restauration : les sauvegardes ne contiennent aucun document. Demandez à leurs propriétaires de les renvoyer.",
   "doctor.alerts-unaddressed": "Personne ne reçoit les e-mails sur les problèmes.",
   "doctor.alerts-unaddressed.remedy": "Ajoutez une adresse e-mail à leurs destinataires.",
-  "doctor.library-away": "La dernière demande au système de bibliothèque a échoué.",
   "doctor.test-failed": "Le dernier test de « {name} » a échoué.",
   "doctor.test-failed.remedy": "Lisez la raison sur sa fiche, puis relancez le test.",
   "doctor.check-failed": "Une vérification a échoué : cette liste est peut-être incomplète.",

@@ -1,6 +1,7 @@
 // English texts for a printer's page in the admin console, and for what the box reports about the printer,
 // such as its toner and its test page.
 export const printer = {
+  "printer.saved-but-silent": "No answer at {uri}. The printer is saved: check that it is on.",
   "printer.format": "Format sent",
   "printer.login": "Printer's password",
   "printer.login.user": "User",

@@ -5,6 +5,8 @@ import type { Translation } from "#words/shape.ts";
 import type { printer as english } from "./printers.en.ts";
 
 export const printer: Translation<typeof english> = {
+  "printer.saved-but-silent":
+    "Pas de réponse à {uri}. L'imprimante est enregistrée : vérifiez qu'elle est allumée.",
   "printer.format": "Format envoyé",
   "printer.login": "Mot de passe de l'imprimante",
   "printer.login.user": "Utilisateur",

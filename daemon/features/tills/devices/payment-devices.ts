@@ -4,6 +4,7 @@
 import { join } from "node:path";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
+import type { DeviceFaultCode } from "#devices/index.ts";
 import { dailyTakingsLimit } from "#domain/boxes/observer-takings-limit.ts";
 import type { CutOff } from "#domain/boxes/offline-status.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
@@ -165,7 +166,11 @@ export class PaymentDevices {
   }
 
   /** Returns the fault that keeps a connected device from working, if any. */
-  troubleOf(device: string): { readonly fault: string; readonly problem?: string } | undefined {
+  troubleOf(
+    device: string,
+  ):
+    | { readonly fault: DeviceFaultCode | "cards-empty" | "card-lost"; readonly problem?: string }
+    | undefined {
     const fault = (this.#cash.get(device) ?? this.#cards.get(device) ?? this.#vending.get(device))?.point
       .trouble;
     if (fault) return { fault: fault.code, problem: fault.detail };

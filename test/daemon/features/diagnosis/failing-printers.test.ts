@@ -43,7 +43,7 @@ async function findAfter(reports: readonly Evidence[], state = "idle"): Promise<
   const printers = { condition: () => ({ state, reasons: [] }) };
   const context = { ...it, books: fakeBooks(it.world, new Set()), printers } as unknown as DiagnosisContext;
   return (await checkFailingPrinters(context, "en")).map(
-    ({ level, facts, remedy }) => `${level}: ${facts?.["reasons"]}. ${remedy}`,
+    ({ level, code, facts, remedy }) => `${level}: ${code === "printer-fails" && facts.reasons}. ${remedy}`,
   );
 }
 

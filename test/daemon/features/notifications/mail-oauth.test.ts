@@ -50,7 +50,10 @@ async function openMail(t: TestContext, settings: Partial<Config>, tokens: MailT
     mailer,
     mailbox,
     findings: () => [...checkMail(core, "en")].map(({ level, code }) => `${level} ${code}`),
-    remedies: () => [...checkMail(core, "en")].map(({ facts }) => facts?.["remedy"]).join(" "),
+    remedies: () =>
+      [...checkMail(core, "en")]
+        .map(({ facts }) => (facts && "remedy" in facts ? facts.remedy : ""))
+        .join(" "),
     /** Returns how sending and reading go. */
     tryBoth: async () => {
       const [sent, read] = [await mailer.attempt(letter), await mailbox.read(listUnread)];

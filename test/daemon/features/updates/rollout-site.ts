@@ -94,7 +94,7 @@ export class RolloutSite {
       cluster: partial<DiagnosisContext["cluster"]>({ contact: () => partial({ cutOffSince: undefined }) }),
     });
     return [...checkRollout(context, "en")].map(({ level, code, subject, facts }) =>
-      `${level} ${subject ?? code} ${facts?.["name"] ?? facts?.["names"] ?? ""}`.trim(),
+      `${level} ${subject ?? code} ${code === "update-halted" ? facts.name : code === "update-left-out" ? facts.names : ""}`.trim(),
     );
   }
 

@@ -2,6 +2,7 @@
 import type { ComponentType } from "react";
 import type { ServiceName } from "#features/diagnosis/routes/services.ts";
 import type { HelpAddress } from "#help/chapters.ts";
+import type { FindingSet } from "#words/finding-codes.ts";
 import type { Key } from "#words/index.ts";
 import type { TabTopic } from "#words/place-kinds.ts";
 import type { Permission } from "../permissions.tsx";
@@ -58,10 +59,7 @@ export interface FixLink {
 }
 
 interface PageFix {
-  /**
-   * The codes of the reported problems (findings) that this page fixes. A pattern matches a family of codes.
-   */
-  readonly codes: readonly (string | RegExp)[];
+  readonly codes: FindingSet;
   readonly label: FixLink["label"];
   /**
    * Builds the button's URL from the subject of the problem, such as a user's login. If omitted, the button

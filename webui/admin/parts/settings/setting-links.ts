@@ -41,7 +41,7 @@ export const settingLinks = {
   "mail.oauth.untrusted": settingUrl("mailToPrint.trustedService"),
   "report.mail.set-up": mail,
   "services.register.name": settingUrl("names"),
-} as const satisfies Partial<Record<Key | "source.problem.cloud-untrusted", string>>;
+} as const satisfies Partial<Record<Key | "doctor.library-away" | "source.problem.cloud-untrusted", string>>;
 
 /** Returns the address for the first of these keys that has one. */
 export const findSettingLink = (...keys: readonly string[]): string | undefined =>
