@@ -77,7 +77,7 @@ export function startUpkeep(
     visitEndOf: ({ sender: { visit, user } }) =>
       visit && user && accounting.query({ name: "user", id: user })?.endsAt,
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
-    // Jobs of print-room orders do not expire while their order is open. The box that keeps a second copy
+    // A job's time is not counted while its print-room order is open. The box that keeps a second copy
     // counts too, so that a job ends on time while the box that took it is off.
     jobs: () =>
       accounting

@@ -10,12 +10,13 @@ interface JobWords {
   formatJobNumber(job: object): string;
 }
 const load = (): Promise<JobWords> => loadPlainModule("admin/jobs/job-words.ts");
-const held = { held: true, login: "amelie" };
+const unowned = { held: true, state: "pending-held" };
+const held = { ...unowned, login: "amelie" };
 
 test("a job's label says what it waits for, or how much of it printed", async () => {
   const { jobStateLabelOf } = await load();
   for (const [job, tone, word] of [
-    [{ held: true }, "waiting", "job.unclaimed"],
+    [unowned, "waiting", "job.unclaimed"],
     [{ ...held, problem: "document-unreadable" }, "needs", "admin.job.cannot"],
     [{ ...held, away: {} }, "unknown", "away"],
     [held, "unknown", "job.checking"],
@@ -32,18 +33,18 @@ test("a job's label says what it waits for, or how much of it printed", async ()
     [{ state: "processing-stopped" }, "needs", "job.stopped"],
     [{ state: "processing" }, "ready", "job.printing"],
   ] as const)
-    assert.deepEqual(jobStateLabelOf(keys, job), { tone, word });
+    assert.deepEqual(jobStateLabelOf(keys, { reasons: [], ...job }), { tone, word });
 });
 
 test("a job without a title says whether it is hidden, erased or was never there", async () => {
   const { formatJobTitle } = await load();
   for (const [job, title] of [
     [{ title: "Essay" }, "Essay"],
-    [{ held: true }, "admin.job.hidden"],
+    [unowned, "admin.job.hidden"],
     [{ state: "canceled" }, "admin.job.title-gone"],
     [held, "portal.untitled"],
   ] as const)
-    assert.equal(formatJobTitle(keys, { title: "", ...job }), title);
+    assert.equal(formatJobTitle(keys, { title: "", reasons: [], ...job }), title);
 });
 
 test("the number of another box's job names that box", async () => {

@@ -1,4 +1,4 @@
-// A job, from acceptance to its end. States are IPP's, verbatim (RFC 8011 §5.3.7).
+// A job, from acceptance to its end.
 
 import type { Actor } from "../access/actor.ts";
 import { isSameComputer } from "../access/network-address.ts";
@@ -6,21 +6,13 @@ import { defined } from "../defined.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "../ids.ts";
 import type { PrintApproval } from "../limits/print-approval.ts";
 import type { Purse } from "../limits/purse.ts";
-import type { Refusal, RefusalCode } from "../refusal.ts";
+import { type Refusal, type RefusalCode, refuse } from "../refusal.ts";
 import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
 import type { HoldPeriod } from "./hold-until.ts";
 import type { JobFieldValues } from "./job-field.ts";
+import { type JobReason, type JobState, rulesOf } from "./job-phase.ts";
 import type { SenderStep } from "./sender-steps.ts";
 import type { Watermark } from "./watermark.ts";
-
-export type JobState =
-  | "pending"
-  | "pending-held"
-  | "processing"
-  | "processing-stopped"
-  | "canceled"
-  | "aborted"
-  | "completed";
 
 /**
  * How certain it is who sent a job, from weakest to strongest. `named` is an unverified name; `bound` is, for
@@ -128,9 +120,9 @@ export interface Job {
   readonly queue: QueueName;
   readonly title: string;
   readonly sender: Sender;
+  /** Ask `phaseOf`, rather than read this or the reasons. */
   readonly state: JobState;
-  /** IPP job-state-reasons. */
-  readonly reasons: readonly string[];
+  readonly reasons: readonly JobReason[];
   readonly ticket: Ticket;
   readonly document?: JobDocument;
   /** The box that stores the document. */
@@ -227,10 +219,6 @@ export const isUnverifiedMail = ({ source, sender }: Pick<Job, "source" | "sende
 /** Returns the id of the first job of a multi-document submission, which all its documents share. */
 export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;
 
-/** Whether a job is being deleted and the deletion can still be undone. */
-export const isPendingDeletion = ({ leaving }: Job, now: number): boolean =>
-  leaving !== undefined && now < leaving.until;
-
 /**
  * The kind of secret that the owner must enter before a job can print: the document's password, or the job's
  * PIN.
@@ -270,24 +258,33 @@ export const pickCarriedFields = ({
 });
 
 /**
- * Returns the IPP job-state-reasons of a held job (RFC 8011, PWG 5100.11). The job can be waiting for a user
- * to claim it, for its client to release it, for a card, or for its PIN.
+ * Returns the job as held. Its reasons say what it waits for: a user to claim it, a card, its client to release
+ * it, or its PIN.
  */
-export const waitingReasons = (
-  job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">,
-): readonly string[] => [
-  ...(job.sender.user === undefined ? ["account-info-needed"] : ["job-release-wait"]),
-  ...(job.heldByClient || job.holdUntil ? ["job-hold-until-specified"] : []),
-  ...(job.pin === undefined ? [] : ["job-password-wait"]),
-  ...(job.document ? [] : ["job-incoming"]),
-];
+export function toHeldJob(job: Job): Job {
+  const reasons: JobReason[] = [isUnowned(job) ? "account-info-needed" : "job-release-wait"];
+  if (job.heldByClient || job.holdUntil) reasons.push("job-hold-until-specified");
+  if (job.pin !== undefined) reasons.push("job-password-wait");
+  if (!job.document) reasons.push("job-incoming");
+  return { ...job, state: "pending-held", reasons };
+}
+
+/** Returns the job as reserved. One that is reserved `ahead` waits for its turn. */
+export const toPrintingJob = (
+  job: Job,
+  { id, attempt, printer }: { id: ReservationId; attempt: number; printer: PrinterName },
+  ahead?: true,
+): Job => ({
+  ...job,
+  state: "processing",
+  reasons: [ahead ? "job-queued" : "job-printing"],
+  attempt,
+  reservation: id,
+  printer,
+});
 
 /** Default reason for deleting a job. */
 export const defaultDeletionReason = "deleted by an operator";
-
-/** Says whether a state is final: canceled, aborted or completed. */
-export const isEnded = (state: JobState): boolean =>
-  state === "canceled" || state === "aborted" || state === "completed";
 
 /**
  * Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can
@@ -301,16 +298,15 @@ export const maySenderBe = ({ sender }: Job, user: UserId, address: string): boo
 
 /** Says whether a job's owner may say that it is not theirs. What they uploaded, ordered or began to print is. */
 export const mayDisown = (job: Job): boolean =>
-  isHeld(job) && job.source !== "portal" && !job.rest && job.order === undefined;
+  rulesOf(job).mayChange === true && job.source !== "portal" && !job.rest;
 
-/** Whether a job is held and not currently being printed. */
-export const isHeld = (job: Job): boolean => job.state === "pending-held" && job.reservation === undefined;
+export const isHeld = (job: Job): boolean => rulesOf(job).stage === "held";
 
-/** Returns the IPP job-state-reasons of a reserved job. One that is reserved `ahead` waits for its turn. */
-export const printingReasons = (ahead?: true): readonly string[] => [ahead ? "job-queued" : "job-printing"];
+export const isReleased = (job: Job): boolean => rulesOf(job).stage === "released";
 
-/** Whether a job is reserved but has not begun. Only a cut-off box can have begun it without saying so. */
-export const awaitsTurn = ({ reasons }: Job): boolean => reasons.includes("job-queued");
+/** A held job that may not be released, such as one that is being deleted, counts as absent. */
+export const refuseUnlessReleasable = (job: Job, now: number): Refusal | undefined =>
+  rulesOf(job, now).mayRelease ? undefined : refuse(isHeld(job) ? "job-not-found" : "job-not-possible");
 
 /** Whether inspection gave up on the document, so that a retry on a less busy box might succeed. */
 export const mayRetryInspection = ({ document }: Job): boolean =>

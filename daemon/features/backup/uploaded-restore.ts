@@ -7,7 +7,7 @@ import type { Books, Keeper } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { revenueAccount, suspenseAccount } from "#domain/ids.ts";
-import { isHeld } from "#domain/jobs/job.ts";
+import { isHeld, isReleased } from "#domain/jobs/job.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
@@ -220,7 +220,7 @@ async function buildRestoreView(
       kept: isSame ? jobs.filter(isHeld).length : 0,
       missing: [...held].filter((job) => !isSame || !currentJobIds.has(job)).length,
     },
-    printing: jobs.filter((job) => job.reservation !== undefined).length,
+    printing: jobs.filter(isReleased).length,
     confirm: parts.config.box.name,
   };
 }

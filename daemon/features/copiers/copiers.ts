@@ -7,7 +7,7 @@ import type { StartupCore } from "#core.ts";
 import { type IoModule, openIoModule } from "#devices/index.ts";
 import { defined } from "#domain/defined.ts";
 import type { AccountId, BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
-import type { Job } from "#domain/jobs/job.ts";
+import { isReleased, type Job } from "#domain/jobs/job.ts";
 import { isBudgetAccount, type Purse, payingAccount } from "#domain/limits/purse.ts";
 import {
   type Copier,
@@ -266,7 +266,7 @@ export class Copiers {
 
   /** Notifies copiers when a print job starts or ends on the same machine. */
   #jobChanged(job: Job, hasEnded: boolean): void {
-    const now = job.reservation === undefined ? undefined : job.printer;
+    const now = isReleased(job) ? job.printer : undefined;
     const printer = now ?? this.#printing.get(job.id);
     if (printer === undefined) return;
     if (now === undefined || hasEnded) this.#printing.delete(job.id);

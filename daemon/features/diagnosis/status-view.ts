@@ -1,7 +1,8 @@
 // The status of the box as the API shows it.
 
 import type { Core } from "#core.ts";
-import { isHeld } from "#domain/jobs/job.ts";
+import { isHeld, isReleased } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { toClockView } from "#features/network/index.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import type { OperatorScope } from "#state/queries/query-table.ts";
@@ -67,8 +68,8 @@ export function countJobs(core: Core): StatusView["jobs"] {
   const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };
   for (const job of core.accounting.query({ name: "jobs" })) {
     if (isHeld(job)) counts.held++;
-    if (isHeld(job) && job.sender.user === undefined) counts.unclaimed++;
-    if (job.reservation !== undefined) counts.printing++;
+    if (phaseOf(job) === "unowned") counts.unclaimed++;
+    if (isReleased(job)) counts.printing++;
   }
   return counts;
 }

@@ -4,7 +4,6 @@
 
 import { isAwaitingApproval } from "#domain/access/approval.ts";
 import { hasPermission, type Permission } from "#domain/access/role-permissions.ts";
-import { isHeld } from "#domain/jobs/job.ts";
 import type { User } from "#domain/people/user.ts";
 import { findMixedCharge } from "#features/credit/index.ts";
 import {
@@ -173,7 +172,7 @@ function listWaitingJobs({ accounting }: HomeContext): Tasks {
   const orders = accounting
     .query({ name: "orders" })
     .filter(({ state }) => state === "asked" || state === "accepted");
-  const unclaimed = accounting.query({ name: "jobs", unclaimed: true }).filter(isHeld);
+  const unclaimed = accounting.query({ name: "jobs", unclaimed: true, held: true });
   return [
     ...toPile(
       "orders",

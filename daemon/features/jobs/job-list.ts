@@ -4,7 +4,8 @@ import type { EndedJobsQuery } from "#books/index.ts";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { RowId } from "#domain/ids.ts";
-import { isHeld, isUnowned, type Job } from "#domain/jobs/job.ts";
+import { isUnowned, type Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { badInput, isRefusal } from "#domain/refusal.ts";
 import { withActiveOrClosedUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
@@ -32,7 +33,7 @@ export async function listJobs(context: JobsContext, query: JobsQuery, language:
       ...defined({ held, unclaimed, waitsFor }),
       ...ownerFilter,
     })
-    .filter((job) => unclaimed || waitsFor || !(isHeld(job) && isUnowned(job)))
+    .filter((job) => unclaimed || waitsFor || phaseOf(job) !== "unowned")
     .filter(({ createdAt, printer: at }) => createdAt >= from && createdAt < to && (printer ?? at) === at);
   const page = await finishInTurns(paginateRows(found, query, liveColumns(context)));
   if (isRefusal(page)) return page;

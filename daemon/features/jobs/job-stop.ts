@@ -3,8 +3,9 @@
 import { mayUndo } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { CommandId, JobId, UserId } from "#domain/ids.ts";
-import { isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
@@ -126,7 +127,7 @@ function wasUndoneElsewhere({ accounting }: JobsContext, id: JobId): boolean {
 export const isToBeDeleted = (
   { deletions, clock }: Pick<JobsContext, "deletions" | "clock">,
   job: Job,
-): boolean => isHeld(job) && (deletions.has(job.id) || isPendingDeletion(job, clock.now()));
+): boolean => phaseOf(job, clock.now()) === "deleting" || (isHeld(job) && deletions.has(job.id));
 
 /** Says whether `by` can undo the deletion of a job. */
 export const canUndoDeletion = ({ deletions }: JobsContext, { id, leaving }: Job, by: Actor): boolean =>
@@ -159,7 +160,7 @@ export async function keepJob(context: JobsContext, id: JobId, by: Actor): Promi
   if (!job) return refuse("job-not-found");
   const isUndone = deletions.undo(id, by);
   if (!isUndone && (!isHeld(job) || deletions.has(id))) return refuse("job-not-possible");
-  if (!isPendingDeletion(job, clock.now())) return job;
+  if (phaseOf(job, clock.now()) !== "deleting") return job;
   const unmarked = await markDeletion(context, { job: id, by }, 0);
   const { leaving: _, ...waiting } = job;
   return unmarked && (!isUndone || !isRefusal(unmarked)) ? unmarked : waiting;

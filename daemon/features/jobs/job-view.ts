@@ -6,10 +6,10 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { copiesOf, passThroughFormats, type Tally, tallyOfCopy } from "#domain/jobs/document.ts";
 import {
-  awaitsTurn,
   hasStrength,
   isHeld,
   isOwnerOnly,
+  isReleased,
   isUnowned,
   isUnverifiedMail,
   type Job,
@@ -17,6 +17,7 @@ import {
 } from "#domain/jobs/job.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
 import { isFirstPart, isLatePages, latePagesIdOf, sentPartOf } from "#domain/jobs/job-parts.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { causesOfQuestion } from "#domain/jobs/job-question.ts";
 import { toRestView } from "#domain/jobs/job-rest.ts";
 import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
@@ -76,7 +77,7 @@ export function buildJobView(
     ...describeLoss(context, job, language),
     ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
     ...(isOwnerOnly(job) ? { confidential: true as const } : {}),
-    ...defined({ waitReason: held && !refusal ? explainWait(context, job, language) : undefined }),
+    ...defined({ waitReason: refusal ? undefined : explainWait(context, job, language) }),
     ...countImpressions(job),
     ...defined({ rest: toRestView(job), approver: held ? findAwaitedApprover(context, job) : undefined }),
     ...(away ? { away } : {}),
@@ -109,7 +110,7 @@ export const describeLoss = (
 /** Says why a job waits for its owner, unless it merely waits for a card. */
 function explainWait({ accounting, currency }: Core, job: Job, language: Language): string | undefined {
   const { user, strength } = job.sender;
-  if (user === undefined || job.order !== undefined) return undefined;
+  if (user === undefined || phaseOf(job) !== "held") return undefined;
   if (isOwnerOnly(job)) return say(language, "refused.account-authorization-failed.owner");
   if (lockOf(job)) return say(language, "admin.job.wait.pin");
   if (isUnverifiedMail(job)) return say(language, "sender.step.unsigned-mail");
@@ -152,9 +153,9 @@ function describeDelay(
   job: Job,
   language: Language,
 ): Partial<Pick<JobView, "state" | "sentence" | "waitsForPrinter">> | undefined {
-  if (job.state !== "processing" || job.printer === undefined) return undefined;
+  if (!isReleased(job) || job.printer === undefined) return undefined;
   const condition = printers.condition(job.printer);
-  const progress = awaitsTurn(job) ? undefined : progressOf?.(job.id);
+  const progress = phaseOf(job) === "queued" ? undefined : progressOf?.(job.id);
   const isExplained = progress?.state === "stopped" || progress?.reasons?.length;
   const delay = condition.state === "stopped" && !isExplained ? condition : progress;
   const sentence = delay && delaySentence(language, delay);
@@ -229,8 +230,8 @@ const isByOwner = ({ by, user, login }: Pick<JobRow, "by" | "user" | "login">): 
 /** Names who printed a job, unless its owner or the box did. Copies and logged prints have no release. */
 export function toReleaserField(core: Core, row: JobRow, language: Language): Pick<JobView, "releasedBy"> {
   const { by, at } = row;
-  const isReleased = row.reservation !== undefined && row.service === undefined;
-  return isReleased && by.kind !== "box" && !isByOwner(row)
+  const hasRelease = row.reservation !== undefined && row.service === undefined;
+  return hasRelease && by.kind !== "box" && !isByOwner(row)
     ? { releasedBy: nameAuthor(core, by, at, language) }
     : {};
 }

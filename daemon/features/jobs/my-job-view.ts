@@ -4,7 +4,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { layoutOf } from "#domain/jobs/document.ts";
 import { isSentTwice } from "#domain/jobs/duplicate-job.ts";
-import { hasStrength, isHeld, type Job, mayDisown } from "#domain/jobs/job.ts";
+import { hasStrength, type Job, mayDisown } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { answerDeadlineOf } from "#domain/jobs/job-question.ts";
@@ -39,11 +39,12 @@ export function buildMyJobView(
   const loss = describeLoss(context, job, language);
   const lock = loss ? undefined : context.locks.of(job);
   const view = buildJobView(context, job, language);
-  const places = isHeld(job) && facts ? printersForJob(context, job, language, conditions) : [];
+  const { held } = view;
+  const places = held && facts ? printersForJob(context, job, language, conditions) : [];
   return {
     ...view,
     ...loss,
-    ...(isHeld(job) && facts ? pursesOf(context, job, view.problem) : {}),
+    ...(held && facts ? pursesOf(context, job, view.problem) : {}),
     places,
     ...describeQuestion(context, job, places, language),
     color: job.ticket.color,
@@ -53,18 +54,16 @@ export function buildMyJobView(
     options: listJobOptions(context, job),
     ...paperChoicesOf(context, job),
     ...defined({ activity: job.activity, order: job.order }),
-    ...(isHeld(job) ? customFieldsOf(context) : {}),
-    ...(isHeld(job) && facts ? findOpenQuestions(context, job) : {}),
-    ...(isHeld(job) && !lock && context.pictures.has(firstPartOf(job.id)) ? { picture: true as const } : {}),
-    ...(isHeld(job) && !lock && context.pagePictures.canRender(job) ? { pagePictures: true as const } : {}),
+    ...(held ? customFieldsOf(context) : {}),
+    ...(held && facts ? findOpenQuestions(context, job) : {}),
+    ...(held && !lock && context.pictures.has(firstPartOf(job.id)) ? { picture: true as const } : {}),
+    ...(held && !lock && context.pagePictures.canRender(job) ? { pagePictures: true as const } : {}),
     colored:
       (countImpressions({ ...job, ticket: { ...job.ticket, color: "auto" } })?.impressionsColor ?? 0) > 0,
     pages: formatPageRanges(job.ticket.pageRanges),
-    ...(isHeld(job) && isSentTwice(job) ? { sentTwice: true as const } : {}),
-    ...(isHeld(job) && job.holdUntil && !lock && printsAutomatically(context, job)
-      ? { later: job.holdUntil }
-      : {}),
-    ...(isHeld(job) && lock ? { lock } : {}),
+    ...(held && isSentTwice(job) ? { sentTwice: true as const } : {}),
+    ...(held && job.holdUntil && !lock && printsAutomatically(context, job) ? { later: job.holdUntil } : {}),
+    ...(held && lock ? { lock } : {}),
     ...(mayDisown(job) ? { mayDisown: true as const } : {}),
     ...(facts ? { documentPages: facts.pages.length } : {}),
   };

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { isPayable, listPricedJobs, sumPrintable } from "#domain/jobs/charges/joint-price.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import type { User } from "#domain/people/user.ts";
 import { listVisitorPrinters } from "#domain/people/visit.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -95,11 +95,8 @@ export function priceVisitDocuments(
 }
 
 /** Jobs print in the order in which they were sent. */
-const listHeldJobs = ({ accounting }: Core, { id }: User): Job[] =>
-  accounting
-    .query({ name: "jobs", user: id })
-    .filter(isHeld)
-    .sort((a, b) => (a.id < b.id ? -1 : 1));
+const listHeldJobs = ({ accounting }: Core, { id }: User): readonly Job[] =>
+  accounting.query({ name: "jobs", user: id, held: true });
 
 function priceJobs({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
   const planned = jobs.map(({ id, ticket }) => ({ job: id, ticket, printers: [printer] }));

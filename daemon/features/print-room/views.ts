@@ -77,11 +77,12 @@ export function buildOrderView(
   const user = accounting.query({ name: "user", id: order.user });
   if (!user) return undefined;
   const job = isOpenOrder(order) ? accounting.query({ name: "job", id: order.job }) : undefined;
-  const all = job && isHeld(job) ? printersForJob(core, job, language, []) : [];
+  const held = job && isHeld(job);
+  const all = held ? printersForJob(core, job, language, []) : [];
   // The queue's printers come first, and give the estimate. The print room's own may be in no queue.
   const listed = new Set(all.map(({ printer }) => printer));
   const others = accounting.query({ name: "printers" }).flatMap(({ name }) => (listed.has(name) ? [] : name));
-  const further = job && isHeld(job) ? printersForJob(core, job, language, [], others) : [];
+  const further = held ? printersForJob(core, job, language, [], others) : [];
   const places = [...all, ...further].filter(({ price, approval }) => price !== undefined && !approval);
   const printer = places[0]?.printer as PrinterName | undefined;
   const quote = job && accounting.query({ name: "quote", job: job.id, ...defined({ printer }) });
@@ -100,7 +101,7 @@ export function buildOrderView(
   return {
     ...toMyOrderView(order),
     ...(isStoppedOrder(order, job) ? { stopped: true } : {}),
-    ...(job && !isHeld(job) ? { printing: true } : {}),
+    ...(job && !held ? { printing: true } : {}),
     login: user.login,
     name: user.name,
     ...defined({ colorEstimated: job?.document?.facts?.estimated }),

@@ -2,16 +2,30 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
-import { isHeld } from "#domain/jobs/job.ts";
 import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "#domain/jobs/job-parts.ts";
+import { type JobPhase, phaseOf } from "#domain/jobs/job-phase.ts";
 import { countSides } from "#domain/jobs/options/output-order.ts";
-import { type JobRow, shownEndOf } from "#domain/money/ledger.ts";
+import { type JobRow, shownEndOf, type TimelineState } from "#domain/money/ledger.ts";
 import { describeDoubt } from "#features/jobs/index.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { type Language, say } from "#words/index.ts";
 import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
 
 type Part = NonNullable<TimelineEntry["parts"]>[number];
+
+export const timelineStateOf: Readonly<Record<JobPhase, TimelineState>> = {
+  incoming: "waiting",
+  unowned: "waiting",
+  held: "waiting",
+  ordered: "waiting",
+  deleting: "deleted",
+  queued: "printing",
+  printing: "printing",
+  stopped: "stopped",
+  completed: "printed",
+  aborted: "not-printed",
+  canceled: "deleted",
+};
 
 /** Lists the parts of a job that are this user's, if there are several. A rest may have been given to another. */
 export function toPartsField(
@@ -31,7 +45,7 @@ export function toPartsField(
     const live = row ? undefined : accounting.query({ name: "job", id });
     if (live?.sender.user === user) {
       const impressions = live.document?.facts && countSides(live.document.facts, live.ticket);
-      const state = isHeld(live) ? "waiting" : "printing";
+      const state = timelineStateOf[phaseOf(live)];
       parts.push({ job: id, state, ...defined({ printer: live.printer, impressions }) });
     }
     id = row?.restJob;

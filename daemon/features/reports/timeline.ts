@@ -7,6 +7,7 @@ import { isUser } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { type JobId, userAccount } from "#domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
+import { phaseOf, phaseOfView } from "#domain/jobs/job-phase.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import {
@@ -30,7 +31,7 @@ import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { stopReasonsSentence } from "#words/reasons.ts";
 import { describeStoredReason } from "#words/stored-reason.ts";
 import type { ReportsContext } from "./service.ts";
-import { describePart, explainDoubt, toPartsField } from "./timeline-parts.ts";
+import { describePart, explainDoubt, timelineStateOf, toPartsField } from "./timeline-parts.ts";
 import { explainHeldJob, explainPastRefusal } from "./timeline-refusals.ts";
 
 /** Reads one page of a person's timeline. The first page also has the jobs that wait or print now. */
@@ -69,10 +70,10 @@ function listLiveJobs(
   user: User,
   { from = 0, to = Number.MAX_SAFE_INTEGER, state, printer }: TimelineFilter,
 ): Job[] {
+  // Only its view tells whether a print has stopped.
+  const recorded = state === "stopped" ? "printing" : state;
   const mayHaveState = (job: Job): boolean =>
-    isHeld(job)
-      ? state === (isToBeDeleted(context, job) ? "deleted" : "waiting")
-      : state === "printing" || state === "stopped";
+    timelineStateOf[isToBeDeleted(context, job) ? "deleting" : phaseOf(job)] === recorded;
   return context.accounting
     .query({ name: "jobs", user: user.id })
     .filter((job) => state === undefined || mayHaveState(job))
@@ -107,32 +108,23 @@ const formatQualifiedNumber = (core: Core, { number, spoolBox }: Pick<Job, "numb
   [number, boxLabelOf(core, spoolBox).box].filter((part) => part !== undefined).join("@");
 
 function buildLiveEntry(context: ReportsContext, user: User, job: Job, language: Language): TimelineEntry {
-  const { price, impressions, sentence: problemText, problem, state } = buildJobView(context, job, language);
-  const jobFields = {
+  const view = buildJobView(context, job, language);
+  const { price, impressions, sentence: problemText, problem } = view;
+  const entry = {
     id: job.id,
     at: job.rest?.at ?? job.createdAt,
     ...toPartsField(context, user.id, { job: job.id }, language),
     job: job.id,
     number: formatQualifiedNumber(context, job),
     title: job.title,
+    ...defined({ printer: job.printer, price, impressions }),
   };
-  const costs = defined({ price, impressions });
-  const explanation = problemText === undefined ? {} : { sentence: problemText };
-  if (!isHeld(job)) {
-    const at = job.printer === undefined ? {} : { printer: job.printer };
-    return {
-      ...jobFields,
-      ...at,
-      ...costs,
-      ...explanation,
-      state: state === "processing-stopped" ? "stopped" : "printing",
-      remedy: "stop",
-    };
-  }
-  if (isToBeDeleted(context, job)) return { ...jobFields, ...costs, state: "deleted", remedy: "keep" };
+  const state = timelineStateOf[phaseOfView(view)];
+  if (!view.held) return { ...entry, ...defined({ sentence: problemText }), state, remedy: "stop" };
+  if (view.deleting) return { ...entry, state, remedy: "keep" };
   const { refusal, why } = explainHeldJob(context, job, language);
   const missing = user.limited ? missingCreditOf(refusal) : undefined;
-  const waiting = { ...jobFields, ...costs, state: "waiting", ...(why.length > 0 ? { why } : {}) } as const;
+  const waiting = { ...entry, state, ...(why.length > 0 ? { why } : {}) };
   if (missing !== undefined)
     return { ...waiting, missing, sentence: describeShortfall(context, language, missing), remedy: "credit" };
   const code = problem ?? refusal?.refused;

@@ -4,7 +4,8 @@ import { hasPermission } from "#domain/access/role-permissions.ts";
 import type { JobId, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { listOmissions } from "#domain/jobs/driver-passthrough.ts";
-import { isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listOmittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
 import type { User } from "#domain/people/user.ts";
@@ -104,6 +105,7 @@ export function createTerminalService({
   const mayActAsOperator = (user: UserId, { name }: Terminal): boolean =>
     verifiedUsers.get(name) === user &&
     (!asksSecondFactor() || accounting.query({ name: "second-factor", user }) !== undefined);
+  const isAtTerminal = (job: Job): boolean => rulesOf(job, clock.now()).isAtTerminal === true;
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
@@ -153,13 +155,13 @@ export function createTerminalService({
     // Lists the held jobs that the user owns or that are shared with the user. A PIN-protected job is listed
     // with its `pin` field only while the job is still locked at this box.
     jobs: (user, terminal) => [
-      ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
-        .filter((job) => !isPendingDeletion(job, clock.now()))
+      ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user }), terminal)
+        .filter(isAtTerminal)
         .map(({ pin, ...job }) =>
           pin && !isDocumentLost(job) && locks.of({ ...job, pin }) ? { ...job, pin } : job,
         ),
       ...filterJobsForTerminal(accounting, sharedJobs(user, terminal), terminal)
-        .filter((job) => !isPendingDeletion(job, clock.now()))
+        .filter(isAtTerminal)
         .map((job) => withOwner(accounting, job)),
     ],
     collectRests: (user, terminal) => collectRests({ accounting, stops, unreachableBox }, user, terminal),
@@ -327,7 +329,7 @@ function withOwner(accounting: Accounting, job: Job): ListedJob {
 }
 
 /** Keeps the jobs whose queue prints on one of the terminal's printers. */
-function filterJobsForTerminal<Listed extends Pick<Job, "queue" | "order">>(
+function filterJobsForTerminal<Listed extends Pick<Job, "queue">>(
   accounting: Accounting,
   jobs: readonly Listed[],
   { printers }: Terminal,
@@ -338,8 +340,7 @@ function filterJobsForTerminal<Listed extends Pick<Job, "queue" | "order">>(
       .filter((queue) => queue.printers.some((printer) => printers.includes(printer)))
       .map((queue) => queue.name),
   );
-  // The document of a print-room order is released in the console, never at a terminal.
-  return jobs.filter((job) => queueNames.has(job.queue) && job.order === undefined);
+  return jobs.filter((job) => queueNames.has(job.queue));
 }
 
 function getStopReasons(

@@ -2,7 +2,8 @@
 // sends them.
 import type { Core } from "#core.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
-import { awaitsTurn, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
 import type { Mail } from "#runtime/mail/smtp.ts";
@@ -23,16 +24,10 @@ export function startRuleMails(core: Core): () => void {
   const { accounting, box, mailer, log } = core;
   const mailed = new Set<string>();
   return accounting.follow((fact) => {
-    if (
-      fact.kind !== "job" ||
-      fact.ended ||
-      fact.job.reservation === undefined ||
-      awaitsTurn(fact.job) ||
-      mailed.has(fact.job.reservation)
-    )
-      return;
-    const reservation = accounting.query({ name: "reservation", id: fact.job.reservation });
-    if (reservation?.settler !== box || !reservation.quote.ruled) return;
+    if (fact.kind !== "job" || fact.ended || phaseOf(fact.job) !== "printing") return;
+    const id = fact.job.reservation;
+    const reservation = id && accounting.query({ name: "reservation", id });
+    if (reservation?.settler !== box || !reservation.quote.ruled || mailed.has(reservation.id)) return;
     mailed.add(reservation.id);
     for (const oldest of [...mailed].slice(0, -maxRemembered)) mailed.delete(oldest);
     for (const mail of buildRuleMails(core, fact.job, reservation))

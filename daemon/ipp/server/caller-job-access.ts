@@ -2,6 +2,7 @@
 
 import type { UserId } from "#domain/ids.ts";
 import { isUnowned, type Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { readName, trustsNamesFrom } from "#printing/jobs/job-sender.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
@@ -35,7 +36,7 @@ export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLook
   if (sender.strength === "proven" || !isFromCallersAddress(caller, job, service)) return false;
   // Any sender must be able to send the document of a job that it has opened.
   const hasSendersName = caller.named === sender.named;
-  if (hasSendersName && caller.isSubmitting && job.reasons.includes("job-incoming")) return true;
+  if (hasSendersName && caller.isSubmitting && phaseOf(job) === "incoming") return true;
   const isTrusted = isAtTrustedComputer(caller, job, service);
   const isShared =
     sender.sharedAddress || service.query({ name: "sending-address", address: caller.address }).shared;

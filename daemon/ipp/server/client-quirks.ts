@@ -1,7 +1,7 @@
 // Adapts job states and IPP statuses to clients' quirks. Some clients do not send a user's next job until the
 // previous one has ended. Such clients are told that a held job is `completed`, and keep getting that state
 // for the job afterwards.
-import { isEnded, type JobState } from "#domain/jobs/job.ts";
+import { isEnded, phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { operations, statuses } from "#ipp-protocol/codes.ts";
 import type { JobView } from "./print-service-interface.ts";
@@ -35,10 +35,7 @@ function toleratesHeldJobs(userAgent: string): boolean {
   return true;
 }
 
-export interface ClientJobState {
-  readonly state: JobState;
-  readonly reasons: readonly string[];
-}
+export type ClientJobState = Pick<JobView, "state" | "reasons">;
 
 /** Returns the job state to report to this client. */
 export function stateForClient(
@@ -67,8 +64,8 @@ export function stateForClient(
  * hold. It still applies after the owner has released the job, because a job reported as `completed` must
  * stay so.
  */
-function isReportedAsCompleted({ job, state, reasons }: JobView, queue: Queue): boolean {
-  if (isEnded(state) || job.heldByClient || job.holdUntil || reasons.includes("job-incoming")) return false;
+function isReportedAsCompleted({ job, state }: JobView, queue: Queue): boolean {
+  if (isEnded(state) || job.heldByClient || job.holdUntil || phaseOf(job) === "incoming") return false;
   return state === "pending-held" || queue.mode === "pull";
 }
 

@@ -1,7 +1,7 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
 import { impressionsInCopy } from "#domain/jobs/document.ts";
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import { finishesOf } from "#domain/jobs/options/finishings.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import {
@@ -293,9 +293,8 @@ export function buildJobGroup(
     now: toSeconds(context.clock.now()),
     login,
     explainWait: () => {
-      const { id, question, unsent } = view.job;
-      const found = (question || unsent) && context.service.query({ name: "job-question", job: id });
-      return found ? questionSentence(call.language, found.refusal, context.currency) : undefined;
+      const found = context.service.query({ name: "job-question", job: view.job.id });
+      return found && questionSentence(call.language, found.refusal, context.currency);
     },
   };
   return group(

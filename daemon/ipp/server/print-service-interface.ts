@@ -5,7 +5,8 @@ import type { Accounting } from "#accounting.ts";
 import type { BoxId, JobId } from "#domain/ids.ts";
 import type { DocumentFormat, Ticket } from "#domain/jobs/document.ts";
 import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
-import type { Job, JobDocument, JobState } from "#domain/jobs/job.ts";
+import type { Job, JobDocument } from "#domain/jobs/job.ts";
+import type { JobReason, JobState } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Queue } from "#domain/printers/printing.ts";
@@ -118,7 +119,7 @@ export interface JobChange {
 export interface JobView {
   readonly job: Job;
   readonly state: JobState;
-  readonly reasons: readonly string[];
+  readonly reasons: readonly JobReason[];
   /** When the job ended, in ms since 1970. */
   readonly endedAt?: number;
   /** Sides printed so far; the total once the job has ended. */

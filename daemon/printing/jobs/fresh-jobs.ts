@@ -1,7 +1,7 @@
 // Holds jobs from their arrival until their record is committed to the replicated state, so that clients can
 // see them at once.
 import type { JobId } from "#domain/ids.ts";
-import { isEnded, type Job } from "#domain/jobs/job.ts";
+import { isHeld, type Job } from "#domain/jobs/job.ts";
 
 /**
  * How many ended jobs are kept, so that a client can learn why its job is gone. The oldest are dropped first.
@@ -22,7 +22,7 @@ export class FreshJobs {
   set(job: Job): void {
     this.#jobs.set(job.id, job);
     this.#numbers.set(job.number, job.id);
-    if (!isEnded(job.state)) return;
+    if (isHeld(job)) return;
     this.#ended.add(job.id);
     for (const oldest of this.#ended) {
       if (this.#ended.size <= maxEndedJobs) break;
@@ -57,6 +57,6 @@ export class FreshJobs {
 
   /** Jobs that have not ended, oldest first. */
   live(): Job[] {
-    return [...this.#jobs.values()].filter((job) => !isEnded(job.state)).sort((a, b) => a.number - b.number);
+    return [...this.#jobs.values()].filter(isHeld).sort((a, b) => a.number - b.number);
   }
 }

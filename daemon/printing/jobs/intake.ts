@@ -5,7 +5,8 @@
 
 import type { BoxId, JobId } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import { type Job, type JobDocument, spoolLimitKeyOf, waitingReasons } from "#domain/jobs/job.ts";
+import { type Job, type JobDocument, spoolLimitKeyOf, toHeldJob } from "#domain/jobs/job.ts";
+import { type JobReason, phaseOf } from "#domain/jobs/job-phase.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
@@ -369,7 +370,7 @@ export class Intake {
   }
 
   #accept(job: Job, document: JobDocument, origin: "sent" | "found" = "sent"): Job {
-    const accepted: Job = { ...job, reasons: waitingReasons({ ...job, document }), document };
+    const accepted = toHeldJob({ ...job, document });
     this.#fresh.set(accepted);
     if (job.partOf) this.#furtherDocuments.set(job.partOf, [...this.furtherDocuments(job.partOf), job.id]);
     const [oldest] = this.#furtherDocuments.keys();
@@ -387,7 +388,7 @@ export class Intake {
   }
 
   /** Ends an open job that never reached the replicated state, and destroys its files. */
-  async #dropOpenJob(open: OpenJob, state: "aborted" | "canceled", reason: string): Promise<Job> {
+  async #dropOpenJob(open: OpenJob, state: "aborted" | "canceled", reason: JobReason): Promise<Job> {
     this.#leaveOpen(open);
     const job: Job = { ...open.job, state, reasons: [reason] };
     this.#fresh.set(job);
@@ -411,7 +412,7 @@ export class Intake {
     }
     await this.#deps.spool.destroy(id);
     const isExpired = !found || this.#deps.clock.now() - found.job.createdAt > this.#limits.openJobMs;
-    if (isExpired || !isIncoming(found.job)) return "removed";
+    if (isExpired || phaseOf(found.job) !== "incoming") return "removed";
     // Start a new file with a new key, discarding any partial document in the old one.
     const file = await this.#deps.spool.createDurable(found.job);
     if (isRefusal(file)) return "removed";
@@ -421,5 +422,3 @@ export class Intake {
 }
 
 const refuseClosedQueue = ({ queue }: Submission): Refusal => refuse("queue-closed", { name: queue.name });
-
-const isIncoming = (job: Job): boolean => job.reasons.includes("job-incoming");

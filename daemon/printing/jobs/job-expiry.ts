@@ -3,7 +3,8 @@
 
 import type { JobId } from "#domain/ids.ts";
 import { maxHoldMs } from "#domain/jobs/hold-until.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
@@ -19,7 +20,7 @@ export const findOverdueJobs = (
   waitedMs: (job: JobId) => number,
 ): Job[] =>
   jobs
-    .filter((job) => isHeld(job) && waitedMs(job.id) > holdMs + (job.holdUntil ? maxHoldMs : 0))
+    .filter((job) => rulesOf(job).expires && waitedMs(job.id) > holdMs + (job.holdUntil ? maxHoldMs : 0))
     .sort((a, b) => waitedMs(b.id) - waitedMs(a.id));
 
 /**
@@ -39,7 +40,7 @@ export const findExpiringJobs = (
     const wholeMs = holdMs + (job.holdUntil ? maxHoldMs : 0);
     const leftMs = wholeMs - waitedMs(job.id);
     const isDue = leftMs > 0 && leftMs <= Math.min(wholeMs * warningFraction, maxWarningMs);
-    return isHeld(job) && !job.warned && isDue ? [{ job: job.id, leftMs }] : [];
+    return rulesOf(job).expires && !job.warned && isDue ? [{ job: job.id, leftMs }] : [];
   });
 
 /**
@@ -109,7 +110,8 @@ const visitClosingMs = 60_000;
 
 function hasOutlivedVisit({ visitEndOf, holds }: RetentionDeps, job: Job): boolean {
   const end = visitEndOf?.(job);
-  return end !== undefined && isHeld(job) && job.createdAt + holds.of(job.id) > end + visitClosingMs;
+  if (end === undefined || !rulesOf(job).expires) return false;
+  return job.createdAt + holds.of(job.id) > end + visitClosingMs;
 }
 
 /** Creates the regular sweep that warns owners, cancels overdue jobs and destroys documents. */

@@ -1,6 +1,7 @@
 // Finds the questions that no refused release raises, and waits for the answer to a suggestion.
 import type { JobId, PrinterName } from "#domain/ids.ts";
-import { hasStrength, isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { hasStrength, isHeld, type Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import {
   answerDeadlineOf,
   causesOfQuestion,
@@ -108,7 +109,7 @@ export async function waitForAnswer(
     if (!job || !isHeld(job)) return undefined;
     const isOver = clock.now() >= (answerDeadlineOf(job) ?? 0) || clock.monotonic() >= latest;
     // A deletion can still be undone.
-    if (isOver && !isLeaving?.(id) && !isPendingDeletion(job, clock.now())) return job;
+    if (isOver && !isLeaving?.(id) && phaseOf(job, clock.now()) !== "deleting") return job;
     await clock.sleep(answerPollMs);
   }
   return undefined;

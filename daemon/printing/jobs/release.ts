@@ -260,13 +260,14 @@ export class Releases {
     const { accounting, box, locked, isLeaving, refuses, monitor } = this.#deps;
     if (monitor) await monitor.verify(request.printer);
     const job = accounting.query({ name: "job", id: request.job });
-    if (job && isHeld(job) && isLeaving?.(job.id)) return refuse("job-not-found");
-    if (job && isHeld(job) && lockOf(job) === "pin" && !opened) {
+    const held = job && isHeld(job);
+    if (held && isLeaving?.(job.id)) return refuse("job-not-found");
+    if (held && lockOf(job) === "pin" && !opened) {
       // A PIN that the owner has just typed opens the job for them alone.
       if (request.by.kind === "operator") return refuse("job-password-wait", { number: job.number });
       if (locked?.(job)) return refuse("job-password-wait");
     }
-    const refusal = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
+    const refusal = held ? refuses?.(job, request.printer) : undefined;
     const reserved =
       refusal ??
       (await accounting.execute({

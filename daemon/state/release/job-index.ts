@@ -1,7 +1,7 @@
 // In-memory index of live jobs by owner and number, plus the most recently ended jobs. Built from the store
 // at start and kept parsed, so that listing jobs at a terminal needs no parsing.
 import type { BoxId, JobId, UserId } from "#domain/ids.ts";
-import type { Job, JobState } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import type { SharedPurse } from "#domain/limits/purse.ts";
 import type { QuotaUse } from "#domain/limits/quota-usage.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
@@ -10,7 +10,7 @@ import type { Money } from "#domain/money/money.ts";
 /** A job that recently left the store, kept in memory so that clients can still ask how it ended. */
 export interface EndedJob {
   readonly job: Job;
-  readonly state: JobState;
+  readonly state: JobRow["ended"];
   readonly endedAt: number;
   readonly impressions: number;
   readonly charged: Money;

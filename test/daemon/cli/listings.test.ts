@@ -240,7 +240,13 @@ test("`quoin adjust` refuses to deduct more than the balance, from an open or a 
 });
 
 test("the job list shows why an unprintable document cannot be printed", () => {
-  const job = { held: true, state: "pending-held", login: "ann", impressions: 2 } as JobView;
+  const job = {
+    held: true,
+    state: "pending-held",
+    reasons: ["none"],
+    login: "ann",
+    impressions: 2,
+  } as JobView;
   assert.equal(jobLabel("fr", job), "en attente");
   assert.equal(jobLabel("fr", { ...job, problem: "document-damaged" }), "document abîmé");
   assert.equal(jobLabel("en", { ...job, problem: "strength-too-low" }), "waiting");

@@ -6,7 +6,8 @@ import { findClientNetwork, openNetworks } from "#domain/access/place-networks.t
 import { defined } from "#domain/defined.ts";
 import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import { isEnded, type Job, type JobState, pickCarriedFields } from "#domain/jobs/job.ts";
+import { type Job, pickCarriedFields } from "#domain/jobs/job.ts";
+import { isEnded, type JobReason, type JobState } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { findPersonByName } from "#domain/people/login.ts";
 import type { User } from "#domain/people/user.ts";
@@ -30,7 +31,7 @@ import { memoryOperators } from "./memory-operators.ts";
 interface MemoryJob {
   job: Job;
   state: JobState;
-  reasons: readonly string[];
+  reasons: readonly JobReason[];
   endedAt?: number;
   document?: Uint8Array;
 }
@@ -132,6 +133,7 @@ export class MemoryService implements PrintService {
           carriesLogins: true,
         };
       case "taught-name-owner":
+      case "job-question":
         return undefined;
       case "senders-at":
         return [];
@@ -218,7 +220,7 @@ export class MemoryService implements PrintService {
   async closeJob(id: JobId): Promise<Job | Refusal> {
     const kept = this.#openJob(id);
     if (!kept) return refuse("job-not-possible");
-    if (!kept.document) return this.#end(kept, "aborted", "job-data-insufficient");
+    if (!kept.document) return this.#end(kept, "aborted", "submission-interrupted");
     return this.#accept(kept, kept.job.document?.format ?? "", kept.document);
   }
 
@@ -342,7 +344,7 @@ export class MemoryService implements PrintService {
     kept.state = "pending-held";
     kept.reasons = [
       kept.job.sender.user ? "job-release-wait" : "account-info-needed",
-      ...(kept.job.heldByClient || kept.job.holdUntil ? ["job-hold-until-specified"] : []),
+      ...(kept.job.heldByClient || kept.job.holdUntil ? (["job-hold-until-specified"] as const) : []),
     ];
     return this.#changed(kept);
   }
@@ -363,7 +365,7 @@ export class MemoryService implements PrintService {
     return kept.job;
   }
 
-  #end(kept: MemoryJob, state: JobState, reason: string): Job {
+  #end(kept: MemoryJob, state: JobState, reason: JobReason): Job {
     kept.state = state;
     kept.reasons = [reason];
     kept.endedAt = this.#now++;

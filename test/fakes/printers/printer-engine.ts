@@ -1,7 +1,7 @@
 // The fake printer's print engine: it prints jobs one after another and records what really came out. The
 // count that it reports comes late, and can differ; see `counterOf`.
 import { closeSync, fsyncSync, openSync, writeSync } from "node:fs";
-import type { JobState } from "#domain/jobs/job.ts";
+import type { JobState } from "#domain/jobs/job-phase.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { pace, passDeviceTime } from "../device-time.ts";
 

@@ -18,6 +18,7 @@ import { useApi } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
 import { withPrice } from "#words/money/offered-pages.ts";
 import { purseLabel } from "#words/money/purses.ts";
+import { phaseOfView } from "#words/printing/job-phase.ts";
 import { lacksCount } from "#words/printing/rest.ts";
 import { Facts } from "../parts/facts.tsx";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
@@ -158,7 +159,7 @@ function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readon
   return (
     <>
       <Divider />
-      {job.login === undefined ? (
+      {phaseOfView(job) === "unowned" ? (
         <AssignJobForm key={`${job.id} assign`} job={job} />
       ) : (
         <>

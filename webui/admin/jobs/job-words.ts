@@ -3,7 +3,7 @@
 import type { JobView } from "#features/jobs/routes/jobs.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import type { Tone } from "#shared/layout/theme.ts";
-import { lacksCount } from "#words/printing/rest.ts";
+import { type JobPhase, phaseKeyOf, phaseOfView } from "#words/printing/job-phase.ts";
 import { reviewSentence, stopReasonsSentence } from "#words/reasons.ts";
 
 export interface JobStateLabel {
@@ -11,28 +11,31 @@ export interface JobStateLabel {
   readonly word: string;
 }
 
+const phaseTones: Readonly<Record<JobPhase, Tone>> = {
+  incoming: "unknown",
+  unowned: "waiting",
+  held: "held",
+  ordered: "held",
+  deleting: "held",
+  queued: "ready",
+  printing: "ready",
+  stopped: "needs",
+  completed: "ready",
+  aborted: "unknown",
+  canceled: "unknown",
+};
+
 /** Returns the label and the colour tone of a job's state, as lists show it. */
 export function jobStateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
-  const { held, state, problem, impressions = 0, review } = job;
-  if (held) {
-    if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };
-    if (problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
+  const phase = phaseOfView(job);
+  if (phase !== "unowned" && job.endedAt === undefined) {
+    if (job.held && job.problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
     if (job.away) return { tone: "unknown", word: away(job.away) };
-    return job.impressions === undefined
-      ? { tone: "unknown", word: say("job.checking") }
-      : { tone: "held", word: say("job.waiting") };
   }
-  if (job.away && job.endedAt === undefined) return { tone: "unknown", word: away(job.away) };
-  if (review !== undefined) return { tone: "needs", word: say("admin.job.review") };
-  if (lacksCount(job)) return { tone: "unknown", word: say("job.stopped") };
-  if (state === "completed")
-    return { tone: "ready", word: say(job.service ? `copier.made.${job.service}` : "job.printed") };
-  if (state === "canceled")
-    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.deleted") };
-  if (state === "aborted")
-    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.not-printed") };
-  if (state === "processing-stopped") return { tone: "needs", word: say("job.stopped") };
-  return { tone: "ready", word: say("job.printing") };
+  if (job.review !== undefined) return { tone: "needs", word: say("admin.job.review") };
+  const key =
+    phase === "completed" && job.service ? (`copier.made.${job.service}` as const) : phaseKeyOf(job);
+  return { tone: key === "job.checking" ? "unknown" : phaseTones[phase], word: say(key) };
 }
 
 /** Explains why a job is waiting or how it ended; undefined if there is no explanation. */
@@ -62,8 +65,9 @@ export const formatJobNumber = ({ number, box }: JobView): string =>
  * Returns a job's title, or a placeholder if there is none. The title is hidden while a job has no owner yet,
  * and is erased when a job is deleted.
  */
-export function formatJobTitle({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {
-  if (title !== "") return title;
-  if (held && login === undefined) return say("admin.job.hidden");
-  return say(state === "canceled" ? "admin.job.title-gone" : "portal.untitled");
+export function formatJobTitle({ say }: Pick<Words, "say">, job: JobView): string {
+  if (job.title !== "") return job.title;
+  const phase = phaseOfView(job);
+  if (phase === "unowned") return say("admin.job.hidden");
+  return say(phase === "canceled" ? "admin.job.title-gone" : "portal.untitled");
 }

@@ -12,6 +12,7 @@ import { sanitizeName } from "#shared/names.ts";
 import { useApi } from "#shared/queries.ts";
 import { priceOrOfferedText } from "#words/money/offered-pages.ts";
 import { payerLabel } from "#words/money/purses.ts";
+import { printingKeyOf } from "#words/printing/job-phase.ts";
 import { formatRecent } from "#words/recent.ts";
 import { describeWhatPays } from "../credit/what-pays.tsx";
 import { jobsPerPage } from "./job-pages.tsx";
@@ -108,10 +109,10 @@ function LatestNews({ me, jobs, lastPrint, messages }: NewsProps) {
 
 function EndedPrint({ job }: { readonly job: LastPrintView }) {
   const { say, money, printerName, language } = useWords();
-  const { endedAt = 0, charged = 0, offered, printer = "", state } = job;
+  const { endedAt = 0, charged = 0, offered, printer = "" } = job;
   const [now, setNow] = useState(Date.now);
   useInterval(() => setNow(Date.now()), 30_000, { autoInvoke: true });
-  const isWhole = state === "completed";
+  const isWhole = job.state === "completed";
   const isFree = charged === 0 && (offered !== undefined || job.purse === "establishment");
   return (
     <>
@@ -134,11 +135,7 @@ function LiveJob({ job }: { readonly job: MyJobView }) {
   return (
     <>
       <StatusBadge tone={sentence === undefined ? "waiting" : "needs"}>
-        {held
-          ? say("message.waits.subject")
-          : say(job.waitsForPrinter ? "job.waiting-for" : "job.printing-at", {
-              printer: printerName(printer),
-            })}
+        {held ? say("message.waits.subject") : say(printingKeyOf(job), { printer: printerName(printer) })}
       </StatusBadge>
       <Summary
         job={job}

@@ -1,7 +1,7 @@
 // Card of one waiting job, with its options, printer, price and print button.
 import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
-import { useState } from "react";
+import { type ReactElement, useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
@@ -14,6 +14,7 @@ import { ErrorAlert, Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "#sh
 import { OfferNotice } from "#shared/money/offer-notice.tsx";
 import { sanitizeName } from "#shared/names.ts";
 import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
+import { phaseOfView, phaseRules, printingKeyOf } from "#words/printing/job-phase.ts";
 import {
   formatPrinterLabel,
   type PrinterPlace,
@@ -77,7 +78,8 @@ export interface JobCardProps {
 export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardProps) {
   const { say } = useWords();
   const [isOpened, setEditing] = useState(false);
-  const isEditing = isOpened && job.held;
+  const { mayChange = false } = phaseRules[phaseOfView(job)];
+  const isEditing = isOpened && mayChange;
   const [showsMore, setShowsMore] = useState(false);
   useToastWithdrawal(job.id, job.sentence);
   const hasMore = job.mayDisown && remove && disown;
@@ -118,7 +120,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
           </Group>
           {job.held && (
             <Group gap={4} wrap="nowrap">
-              {job.impressions !== undefined && !fixed && !isLost && job.order === undefined && (
+              {job.impressions !== undefined && !fixed && !isLost && mayChange && (
                 <Toggle label={say("portal.change")} Icon={IconAdjustments} is={isEditing} set={setEditing} />
               )}
               {hasMore && (
@@ -130,23 +132,40 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
         </Group>
         {hasMore && showsMore && <MoreActions remove={remove} disown={disown} />}
         <JobWarnings job={job} />
-        {isLost ? (
-          <ErrorAlert>{job.sentence}</ErrorAlert>
-        ) : (
-          job.held && job.rest && job.order === undefined && <JobRest job={job} isEditing={isEditing} />
-        )}
-        {isEditing && job.order === undefined && <JobOptions job={job} />}
-        {!job.held ? (
-          <PrintingStatus job={job} />
-        ) : job.order === undefined ? (
-          !isLost && <JobRelease job={job} explained={isEditing} fixed={fixed} />
-        ) : (
-          <JobOrder job={job} />
-        )}
-        {isEditing && job.order === undefined && <PrintRoomLink job={job} />}
+        {isLost && <ErrorAlert>{job.sentence}</ErrorAlert>}
+        <JobBody job={job} isEditing={isEditing} isLost={isLost} fixed={fixed} />
       </Stack>
     </Card>
   );
+}
+
+type JobBodyProps = { readonly job: MyJobView } & Record<"isEditing" | "isLost" | "fixed", boolean>;
+
+function JobBody({ job, isEditing, isLost, fixed }: JobBodyProps): ReactElement | null {
+  switch (phaseOfView(job)) {
+    case "incoming":
+    case "unowned":
+    case "held":
+    case "deleting":
+      return (
+        <>
+          {!isLost && job.rest && <JobRest job={job} isEditing={isEditing} />}
+          {isEditing && <JobOptions job={job} />}
+          {!isLost && <JobRelease job={job} explained={isEditing} fixed={fixed} />}
+          {isEditing && <PrintRoomLink job={job} />}
+        </>
+      );
+    case "ordered":
+      return <JobOrder job={job} />;
+    case "queued":
+    case "printing":
+    case "stopped":
+      return <PrintingStatus job={job} />;
+    case "completed":
+    case "aborted":
+    case "canceled":
+      return null;
+  }
 }
 
 const waitReasons = ["copier-code-missing", "job-waited-too-long", "pool-stopped", "watermark-unavailable"];
@@ -463,18 +482,13 @@ function PrintingStatus({ job }: { readonly job: MyJobView }) {
     { params: { job: job.id } },
     { toast: ({ sentence = "" }) => sentence },
   );
-  const isStopped = job.state === "processing-stopped";
-  const statusKey = job.waitsForPrinter
-    ? "job.waiting-for"
-    : isStopped
-      ? "job.stopped-at"
-      : "job.printing-at";
+  const isStopped = phaseOfView(job) === "stopped";
   return (
     <Stack gap="sm">
       <StatusBadge tone={isStopped ? "needs" : job.waitsForPrinter ? "waiting" : "ready"}>
         {job.printer === undefined
           ? say("job.printing")
-          : say(statusKey, { printer: printerName(job.printer) })}
+          : say(printingKeyOf(job), { printer: printerName(job.printer) })}
       </StatusBadge>
       {job.sentence !== undefined && (
         <Text size="sm" role="status">

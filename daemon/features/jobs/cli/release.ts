@@ -3,6 +3,7 @@
 import { BoxUnreachable, ProblemAnswer } from "#cli/client.ts";
 import { type Answer, type Arguments, type Context, flag, type Output, text } from "#cli/declare.ts";
 import { parsePurse } from "#cli/purses.ts";
+import { phaseOfView } from "#domain/jobs/job-phase.ts";
 import type { Language } from "#words/index.ts";
 import { purseLabel } from "#words/money/purses.ts";
 import { reviewSentence } from "#words/reasons.ts";
@@ -76,7 +77,7 @@ export async function release(context: Context, before: JobView, order: ReleaseO
     if (current.endedAt !== undefined) return formatEndedJob(context, current);
     if (current.held) return { value: current, lines: say("cli.job-held-again"), code: 1 };
     // A stopped printer keeps the job for minutes, so say why nothing happens.
-    const stop = current.state === "processing-stopped" ? current.sentence : undefined;
+    const stop = phaseOfView(current) === "stopped" ? current.sentence : undefined;
     if (stop !== undefined && stop !== lastStop)
       io.stderr.write(`${stop} ${say("cli.rest.waiting", { number: formatJobNumber(before) })}\n`);
     lastStop = stop;

@@ -4,8 +4,9 @@ import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { JobId, QueueName } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import type { Job, Sender } from "#domain/jobs/job.ts";
+import { isReleased, type Job, type Sender } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
+import type { JobReason } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, type RefusalCode } from "#domain/refusal.ts";
@@ -136,7 +137,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 
   /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */
   const toJobView = (job: Job): JobView => {
-    const running = job.state === "processing" ? releases.running(job.id) : undefined;
+    const running = isReleased(job) ? releases.running(job.id) : undefined;
     const isWaiting = running !== undefined && progressOf(running).state === "waiting";
     return isWaiting
       ? { job, state: "pending", reasons: ["none"] }
@@ -292,14 +293,14 @@ const toEndedJobView = ({ job, state, endedAt, impressions }: EndedJob): JobView
   state,
   endedAt,
   impressions,
-  reasons: endedReasons[state] ?? [],
+  reasons: [endedReasons[state]],
 });
 
 /** The job-state-reasons of ended jobs (RFC 8011 §5.3.8). */
-const endedReasons: Partial<Record<Job["state"], readonly string[]>> = {
-  completed: ["job-completed-successfully"],
-  aborted: ["aborted-by-system"],
-  canceled: ["job-canceled-by-user"],
+const endedReasons: Readonly<Record<EndedJob["state"], JobReason>> = {
+  completed: "job-completed-successfully",
+  aborted: "aborted-by-system",
+  canceled: "job-canceled-by-user",
 };
 
 /**

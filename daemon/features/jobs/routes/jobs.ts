@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { ruledChanges } from "#domain/jobs/charges/price.ts";
+import type { JobState } from "#domain/jobs/job-phase.ts";
 import type { RestView } from "#domain/jobs/job-rest.ts";
 import { senderSteps } from "#domain/jobs/sender-steps.ts";
 import { maxEffectLength } from "#domain/limits/rule-effect.ts";
@@ -47,7 +48,7 @@ export const jobView = z
       .exactOptional()
       .describe("Set for a copy, scan or fax made at a copier; absent for a print."),
     title: z.string(),
-    state: z.string(),
+    state: z.string<JobState>(),
     reasons: z.array(z.string()),
     held: z.boolean(),
     login: z.string().exactOptional(),

@@ -1,6 +1,6 @@
 // Converts changes in the print service to IPP events for subscribers (RFC 3995 §5.3.3.4).
 import type { QueueName } from "#domain/ids.ts";
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { JobView, PrintService, ServiceEvent } from "../print-service-interface.ts";

@@ -1,6 +1,6 @@
 // Builds the attributes of an event notification (RFC 3995 §9): the subscription, the event, and the state of
 // the job or queue.
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import {
   attribute,

@@ -1,7 +1,7 @@
 // Holds subscriptions and their notifications until clients fetch them (RFC 3995, RFC 3996). Notifications
 // live only in memory; after a restart, a gap in the sequence numbers shows that some may be lost.
 import type { QueueName } from "#domain/ids.ts";
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type Caller, type CallerLookup, isAddressOnHold, mayCallerAccessJob } from "../caller-job-access.ts";
 import type { EventName, QueueEvent } from "./events.ts";

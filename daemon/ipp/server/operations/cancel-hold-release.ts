@@ -1,6 +1,6 @@
 // The operations Cancel-Job, Cancel-My-Jobs, Cancel-Jobs, Hold-Job and Release-Job. A client cannot release a
 // job that is waiting for its owner's card.
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { numbersOf, textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";

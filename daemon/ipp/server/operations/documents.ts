@@ -1,7 +1,7 @@
 // The operations on a job's single document (PWG 5100.5). For other people's jobs, only the document's number
 // and state are shown.
 import { impressionsInCopy } from "#domain/jobs/document.ts";
-import type { JobState } from "#domain/jobs/job.ts";
+import type { JobState } from "#domain/jobs/job-phase.ts";
 import {
   enumeration,
   group,
@@ -55,14 +55,15 @@ const declareAttribute = (
 /** A job has exactly one document, so its number is always 1. */
 const documentNumber = 1;
 
-const toDocumentState = (state: JobState): number =>
-  state === "pending-held"
-    ? documentStates.pending
-    : documentStates[state === "processing-stopped" ? "processing" : state];
+const documentStateOf: Readonly<Record<JobState, number>> = {
+  ...documentStates,
+  "pending-held": documentStates.pending,
+  "processing-stopped": documentStates.processing,
+};
 
 const publicAttributes: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
   declareAttribute("document-number", () => integer("document-number", documentNumber)),
-  declareAttribute("document-state", ({ state }) => enumeration("document-state", toDocumentState(state))),
+  declareAttribute("document-state", ({ state }) => enumeration("document-state", documentStateOf[state])),
 ];
 
 const privateAttributes: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [

@@ -1,9 +1,9 @@
 // The operations Get-Jobs and Get-Job-Attributes. For other people's jobs, only the number and state are
 // shown.
-import { isEnded, type JobState } from "#domain/jobs/job.ts";
+import { isEnded, type JobState } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { booleanOf, findAttribute, numberOf, numbersOf, textOf } from "#ipp-protocol/build.ts";
-import { statuses } from "#ipp-protocol/codes.ts";
+import { jobStates, statuses } from "#ipp-protocol/codes.ts";
 import type { Group } from "#ipp-protocol/message.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { isCallersJob } from "../call-identity.ts";
@@ -25,14 +25,10 @@ export function getJobAttributes(call: Call, context: IppContext): IppResponse {
 const maxListedJobs = 500;
 
 const stateFilters: Readonly<Record<string, (state: JobState) => boolean>> = {
+  ...Object.fromEntries(Object.keys(jobStates).map((each) => [each, (state: JobState) => state === each])),
   all: () => true,
   completed: isEnded,
   "not-completed": (state) => !isEnded(state),
-  ...Object.fromEntries(
-    (["aborted", "canceled", "pending", "pending-held", "processing", "processing-stopped"] as const).map(
-      (each) => [each, (state: JobState) => state === each],
-    ),
-  ),
 };
 
 /** Get-Jobs: lists the jobs of a queue by `which-jobs`, up to a limit. */

@@ -107,24 +107,20 @@ export const getPrinterSupportedValues = withQueue(() =>
   ),
 );
 
-const listJobsInState = (
-  queue: Queue,
-  { service }: IppContext,
-  state: JobView["state"],
-): readonly JobView[] =>
-  service.list({ ended: false }).filter((view) => view.job.queue === queue.name && view.state === state);
+const findCurrentJob = (queue: Queue, { service }: IppContext): JobView | undefined =>
+  service.list({ ended: false }).find(({ job, state }) => job.queue === queue.name && state === "processing");
 
 const idleResponse = statusResponse(statuses.notPossible, "No job of this queue is being printed.");
 
 export const cancelCurrentJob = withQueue(async (queue, call, context) => {
-  const [current] = listJobsInState(queue, context, "processing");
+  const current = findCurrentJob(queue, context);
   if (!current) return idleResponse;
   const result = await context.service.cancel(current.job.id, operatorOf(call));
   return isRefusal(result) ? refusalResponse(result, context.currency) : okResponse();
 });
 
 export const suspendCurrentJob = withQueue(async (queue, call, context) => {
-  const [current] = listJobsInState(queue, context, "processing");
+  const current = findCurrentJob(queue, context);
   return current
     ? buildJobResponse(
         call,

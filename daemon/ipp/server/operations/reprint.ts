@@ -1,7 +1,8 @@
 // Reprints a finished job (RFC 8011 §4.3.7, RFC 3998 §4.1, PWG 5100.11 §5.6), if the box is set to keep
 // printed documents for a while. The reprint is a new job with its own charge. The original job stays in the
 // ledger.
-import { isEnded, isUnowned, pickCarriedFields, printedFileOf } from "#domain/jobs/job.ts";
+import { isUnowned, pickCarriedFields, printedFileOf } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import { booleanOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { senderOfCall } from "../call-identity.ts";

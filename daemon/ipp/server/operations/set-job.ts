@@ -1,7 +1,7 @@
 // Set-Job-Attributes (RFC 3380 §4.2): changes how a waiting job is printed. The request is applied completely
 // or not at all.
 import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import { outOfBand, textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type Attribute, tags } from "#ipp-protocol/message.ts";

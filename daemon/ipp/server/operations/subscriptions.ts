@@ -1,7 +1,7 @@
 // The operations that manage subscriptions and return their notifications (RFC 3995 §11, RFC 3996). Other
 // people's subscriptions and jobs stay hidden.
 import { defined } from "#domain/defined.ts";
-import { isEnded } from "#domain/jobs/job.ts";
+import { isEnded } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import {
   attribute,

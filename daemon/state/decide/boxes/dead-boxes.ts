@@ -4,7 +4,8 @@ import type { AccountId, BoxId, ReservationId } from "#domain/ids.ts";
 import { computeSettlement } from "#domain/jobs/charges/final-charge.ts";
 import { lostBoxEvidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
-import { awaitsTurn, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -79,7 +80,7 @@ function endLostPrint(view: View, reservation: Reservation): void {
   if (job?.reservation !== reservation.id) return cancelReservation(view, reservation);
   noteLossOfOrder(view, job, "print");
   if (job.order !== undefined) cancelReservation(view, reservation);
-  else if (awaitsTurn(job)) holdUnbegunJob(view, job, reservation);
+  else if (phaseOf(job) === "queued") holdUnbegunJob(view, job, reservation);
   else
     bookSettlement(view, {
       reservation,

@@ -15,7 +15,7 @@ import {
 } from "#domain/ids.ts";
 import { isLostWithBox } from "#domain/jobs/charges/page-count-evidence.ts";
 import { type Hold, type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
-import { printingReasons } from "#domain/jobs/job.ts";
+import { isHeld, toPrintingJob } from "#domain/jobs/job.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { availableCredit, postAmount, reserve } from "#domain/money/account.ts";
 import { heldPaymentId } from "#domain/money/held-payment.ts";
@@ -198,8 +198,7 @@ const commandHandlers: {
 function replayCancel(command: JournaledCommand<"cancel-job">, view: View): void {
   voidOpenReservation(view, command.job);
   const job = view.get(keys.job(command.job));
-  if (job && job.reservation === undefined)
-    endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
+  if (job && isHeld(job)) endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
 }
 
 /**
@@ -209,7 +208,7 @@ function replayCancel(command: JournaledCommand<"cancel-job">, view: View): void
 function voidOpenReservation(view: View, id: JobId): void {
   const job = view.get(keys.job(id));
   const reservation =
-    job?.reservation !== undefined && job.copy === undefined && view.get(keys.reservation(job.reservation));
+    job?.reservation && job.copy === undefined && view.get(keys.reservation(job.reservation));
   if (reservation) cancelReservation(view, reservation);
 }
 
@@ -269,15 +268,13 @@ function bookReservation(
   view.put(keys.reservation(id), isLate ? withoutAllowances(booked, context.epoch) : booked);
   // If the job has ended, or another box is printing it from a second copy of the document, book the
   // reservation but leave the job unchanged.
-  if (job && job.reservation === undefined)
-    view.put(keys.job(job.id), {
-      ...job,
-      reservation: id,
-      printer,
-      ticket: command.ticket ?? job.ticket,
-      state: "processing",
-      reasons: printingReasons(command.ahead),
-    });
+  if (job && isHeld(job)) {
+    const { ticket = job.ticket, ahead } = command;
+    view.put(
+      keys.job(job.id),
+      toPrintingJob({ ...job, ticket }, { id, attempt: job.attempt, printer }, ahead),
+    );
+  }
   if (command.id !== undefined)
     storeIdempotencyRecord(view, command.id, command, { id, holds, quote: reservation.quote });
 }

@@ -6,7 +6,7 @@ import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import type { MissingFeatures } from "#domain/jobs/conversion-plan.ts";
 import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
-import { type Job, type RestOrigin, waitingReasons } from "#domain/jobs/job.ts";
+import { type Job, type RestOrigin, toHeldJob } from "#domain/jobs/job.ts";
 import { maxRests, restIdOf, restNumberOf } from "#domain/jobs/job-parts.ts";
 import { buildRestTicket, describeResumable, isBreakdown } from "#domain/jobs/job-rest.ts";
 import { countSides, splitIntoBatches } from "#domain/jobs/options/output-order.ts";
@@ -66,14 +66,12 @@ export function holdRest(
   const { sentTwice: _sentTwice, ...document } = job.document;
   const isCertain = interruption.isProven && isBreakdown(evidence) && !reservation.resumable?.uncut;
   const order = orderId && orderId === reservation.order ? view.get(keys.order(orderId)) : undefined;
-  const rest: Job = {
+  const rest = toHeldJob({
     ...carried,
     ...defined({ order: order?.id }),
     id: restIdOf(job.id),
     queue: view.get(keys.queue(reservation.resumable?.queue ?? job.queue))?.name ?? job.queue,
     document,
-    state: "pending-held",
-    reasons: waitingReasons(carried),
     ticket: buildRestTicket(job.ticket, reservation, interruption),
     resolved: [...job.resolved, reservation.id],
     rest: {
@@ -84,7 +82,7 @@ export function holdRest(
       ...(evidence.final === "unknown" ? { mayComeOut: true } : {}),
       ...(isCertain ? { certain: true } : {}),
     },
-  };
+  });
   view.put(keys.resolve(reservation.id), "settled");
   view.put(keys.job(rest.id), rest);
   if (order) view.put(keys.order(order.id), { ...order, job: rest.id });

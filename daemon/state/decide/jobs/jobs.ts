@@ -10,15 +10,15 @@ import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
 import {
   hasStrength,
   isHeld,
-  isPendingDeletion,
   isUnowned,
   type Job,
   type JobDocument,
   maySenderBe,
   type Sender,
-  waitingReasons,
+  toHeldJob,
 } from "#domain/jobs/job.ts";
 import { checkJobFieldValues, type JobFieldValues, withJobFieldValues } from "#domain/jobs/job-field.ts";
+import { phaseOf, rulesOf } from "#domain/jobs/job-phase.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
 import { noActivity } from "#domain/people/organisational-unit.ts";
@@ -134,13 +134,13 @@ type Command<N extends keyof JobCommands> = CommandOf<JobCommands, N>;
 const notFound = refuse("job-not-found");
 const notPossible = refuse("job-not-possible");
 
-function refuseWhilePrinting(view: View, { reservation, printer: name }: Job): Refusal {
-  if (reservation === undefined || name === undefined) return notPossible;
+function refuseInPhase(view: View, job: Job): Refusal {
+  if (phaseOf(job) === "ordered") return refuse("order-state");
+  const name = job.printer;
+  if (name === undefined) return notPossible;
   const printer = view.get(keys.printer(name));
   return refuse("job-not-possible", { printing: printer ? displayName(printer) : name });
 }
-
-export const toHeldJob = (job: Job): Job => ({ ...job, state: "pending-held", reasons: waitingReasons(job) });
 
 /** A job that has already ended is refused, since a delayed duplicate can arrive after it was printed. */
 export function acceptJob(command: Command<"accept-job">, view: View): Job | Refusal {
@@ -173,7 +173,7 @@ const uncountableProblems: readonly (RefusalCode | undefined)[] = [
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
-  if (job.reservation !== undefined) return notPossible;
+  if (!isHeld(job)) return notPossible;
   const { facts, problem: found, exceeds, pdf, ...document } = command.document;
   // A raw queue or a tracked queue is allowed to print a document whose pages cannot be counted. That does
   // not apply to a document that was counted earlier and has since been damaged in the spool.
@@ -210,8 +210,8 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
 export function changeJob(command: Command<"change-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
-  if (!isHeld(job)) return refuseWhilePrinting(view, job);
-  if (job.order !== undefined && command.by.kind !== "operator") return refuse("order-state");
+  const mayChange = command.by.kind === "operator" ? isHeld(job) : rulesOf(job).mayChange;
+  if (!mayChange) return refuseInPhase(view, job);
   const problem = command.ticket && validateTicket(command.ticket);
   if (problem) return problem;
   const fieldRefusal = command.fields && checkJobFieldValues(view.get(keys.jobFields) ?? [], command.fields);
@@ -278,7 +278,7 @@ export function validateTicket(ticket: Ticket): Refusal | undefined {
 export function claimJob(command: Command<"claim-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
-  if (!isHeld(job) || job.sender.user !== undefined) return notPossible;
+  if (phaseOf(job) !== "unowned") return notPossible;
   const { sender } = command;
   if (sender.user === undefined || !hasStrength(sender.strength, "bound")) return refuse("strength-too-low");
   if (!maySenderBe(job, sender.user, sender.address)) return refuse("account-authorization-failed");
@@ -295,8 +295,7 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
 function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
-  if (!isHeld(job)) return refuseWhilePrinting(view, job);
-  if (job.order !== undefined) return refuse("order-state");
+  if (!rulesOf(job).mayChange) return refuseInPhase(view, job);
   if (command.reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const before = job.sender.user;
   if (before === command.user) return job;
@@ -321,7 +320,7 @@ function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
   if (!job) return notFound;
   const queue = view.get(keys.queue(command.queue));
   if (!queue) return refuse("no-such-thing", { kind: "queue", name: command.queue });
-  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  if (!isHeld(job)) return refuseInPhase(view, job);
   if (isUnowned(job) || queue.mode === "tracked") return notPossible;
   if (job.queue === queue.name) return job;
   const isConfidential = view.get(keys.queue(job.queue))?.confidential;
@@ -387,9 +386,9 @@ function saveWithOwner(
 function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: View): Job | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
-  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  if (!isHeld(job)) return refuseInPhase(view, job);
   const { leaving, ...rest } = job;
-  const isOthers = leaving !== undefined && isPendingDeletion(job, view.at) && !mayUndo(leaving.by, by);
+  const isOthers = leaving && phaseOf(job, view.at) === "deleting" && !mayUndo(leaving.by, by);
   if (isOthers) return ms === 0 ? notPossible : job;
   const after: Job = ms === 0 ? rest : { ...rest, leaving: { by, until: view.at + ms } };
   view.put(keys.job(id), after);
@@ -412,7 +411,7 @@ function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: View): Don
 function cancelJob(command: Command<"cancel-job">, view: View): Done | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
-  if (job.reservation !== undefined) return refuseWhilePrinting(view, job);
+  if (!isHeld(job)) return refuseInPhase(view, job);
   // A job without an owner can still be claimed by its sender, except on a "tracked" queue, which only
   // records jobs.
   const claimable = isUnowned(job) && view.get(keys.queue(job.queue))?.mode !== "tracked";

@@ -7,8 +7,9 @@ import { computeLateSettlement } from "#domain/jobs/charges/late-pages.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import { type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
 import { rangesOf } from "#domain/jobs/document.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
 import { latePagesIdOf, restIdOf } from "#domain/jobs/job-parts.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { buildRestTicket } from "#domain/jobs/job-rest.ts";
 import { countSides } from "#domain/jobs/options/output-order.ts";
 import { payingAccount } from "#domain/limits/purse.ts";
@@ -114,7 +115,7 @@ function updateRest(
   lateSides: number,
 ): void {
   const job = view.get(keys.job(restIdOf(reservation.job)));
-  if (!job?.rest || !isHeld(job) || job.order !== undefined) return;
+  if (!job?.rest || !rulesOf(job).mayChange) return;
   if (
     counted?.impressions === reservation.quote.impressions &&
     job.sender.user === row.user &&

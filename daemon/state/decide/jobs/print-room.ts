@@ -3,8 +3,9 @@
 import { defined } from "#domain/defined.ts";
 import { type JobId, type OrderId, type UserId, unreservedChargeId } from "#domain/ids.ts";
 import { quoteDocument } from "#domain/jobs/charges/price.ts";
-import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { isHeld, type Job, toHeldJob } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import {
   isOpenOrder,
   isStoppedOrder,
@@ -37,7 +38,7 @@ import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { loginOf } from "../users.ts";
 import { appendJobRow, endJob, findJobEndRow, toJobOfRow } from "./job-ending.ts";
-import { toHeldJob, validateTicket } from "./jobs.ts";
+import { validateTicket } from "./jobs.ts";
 import { priceRelease } from "./payer-and-print-checks.ts";
 import { cancelOrder, chargeRestOfOrder, putOrder } from "./print-room-holds.ts";
 
@@ -107,7 +108,7 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   if (!open) return refuse("orders-off");
   const job = view.get(keys.job(jobId));
   if (job?.sender.user !== user) return refuse("job-not-found");
-  if (!isHeld(job) || job.order !== undefined) return refuse("job-not-possible");
+  if (!rulesOf(job).mayChange) return refuse("job-not-possible");
   const ticket = { ...job.ticket, copies: wish.copies };
   const problem = validateTicket(ticket);
   if (problem) return problem;

@@ -16,7 +16,8 @@ import type { Reservation, ReservationAnswer } from "#domain/jobs/charges/reserv
 import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import { refuseIfOwnerOnly } from "#domain/jobs/delegation.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
-import { awaitsTurn, isHeld, isPendingDeletion, type Job, printingReasons } from "#domain/jobs/job.ts";
+import { type Job, refuseUnlessReleasable, toPrintingJob } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type { Attribution } from "#domain/limits/quota-usage.ts";
 import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
@@ -165,7 +166,7 @@ function reserveJob(command: Command<"reserve">, view: View): ReservationAnswer 
     priced.choice?.because !== "activity" && priced.quote.purse === `activity:${priced.activity}`;
   const activity = comesWithPayer ? undefined : priced.activity;
   const released = { ...job, ticket, ...defined({ activity }) };
-  view.put(keys.job(job.id), markPrinting(released, reservation, command.ahead));
+  view.put(keys.job(job.id), toPrintingJob(released, reservation, command.ahead));
   return { id, holds: held.holds, quote: priced.quote };
 }
 
@@ -179,14 +180,14 @@ function findOwnPrint(view: View, id: ReservationId): { job: Job; reservation: R
 function beginPrint(command: Command<"begin-print">, view: View): Done | Refusal {
   const print = findOwnPrint(view, command.reservation);
   if (!print) return refuse("job-waited-too-long");
-  if (!awaitsTurn(print.job)) return done;
+  if (phaseOf(print.job) !== "queued") return done;
   return checkStillAllowed(view, print.job, print.reservation) ?? markBegun(command, view);
 }
 
 /** A print that a cut-off box has begun is not checked again. */
 export function markBegun(command: Command<"begin-print">, view: View): Done {
   const print = findOwnPrint(view, command.reservation);
-  if (print) view.put(keys.job(print.job.id), markPrinting(print.job, print.reservation));
+  if (print) view.put(keys.job(print.job.id), toPrintingJob(print.job, print.reservation));
   return done;
 }
 
@@ -221,10 +222,6 @@ function checkRequester(
     : refuse("account-authorization-failed");
 }
 
-function markPrinting(job: Job, { id, attempt, printer }: Reservation, ahead?: true): Job {
-  return { ...job, state: "processing", reasons: printingReasons(ahead), attempt, reservation: id, printer };
-}
-
 /** Refuses if the price, the purse or the rules' effect differs from what the user saw. */
 function checkQuoteUnchanged(
   view: View,
@@ -246,8 +243,9 @@ function checkQuoteUnchanged(
 }
 
 function checkAttempt(view: View, job: Job, command: Command<"reserve">): Refusal | undefined {
-  if (job.reservation !== undefined || !isHeld(job) || job.heldByClient) return refuse("job-not-possible");
-  if (isPendingDeletion(job, view.at)) return refuse("job-not-found");
+  if (job.heldByClient) return refuse("job-not-possible");
+  const unreleasable = refuseUnlessReleasable(job, view.at);
+  if (unreleasable) return unreleasable;
   if (job.order !== undefined && !isAccepted(view, job.order, command.by)) return refuse("order-state");
   if (job.attempt >= maxAttempts) return refuse("job-not-possible");
   // The request is late: another attempt was made since, perhaps offline.

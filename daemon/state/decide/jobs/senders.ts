@@ -1,7 +1,7 @@
 // Decides what the box remembers about senders, and takes jobs from people who did not send them.
 import { formatLoggedJobNumber } from "#domain/boxes/box.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
-import { type Job, mayDisown, type Sender, waitingReasons } from "#domain/jobs/job.ts";
+import { type Job, mayDisown, type Sender, toHeldJob } from "#domain/jobs/job.ts";
 import { appendStep } from "#domain/jobs/sender-steps.ts";
 import { foldSentName, maxTaughtNames, type TaughtName } from "#domain/jobs/taught-name.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
@@ -101,7 +101,7 @@ function removeOwner(view: View, job: Job): void {
     ...kept
   } = job;
   const unowned: Job = { ...kept, sender: { ...sent, strength, steps: appendStep(steps, "disowned") } };
-  view.put(keys.job(job.id), { ...unowned, reasons: waitingReasons(unowned) });
+  view.put(keys.job(job.id), toHeldJob(unowned));
 }
 
 function correctSharedAddress(command: Command<"correct-shared-address">, view: View): Done | Refusal {

@@ -12,7 +12,8 @@ import {
 } from "#domain/jobs/charges/page-count-evidence.ts";
 import { type Reservation, userOfReservation } from "#domain/jobs/charges/reservation.ts";
 import { sidesOf } from "#domain/jobs/document.ts";
-import { awaitsTurn, type Job } from "#domain/jobs/job.ts";
+import type { Job } from "#domain/jobs/job.ts";
+import { phaseOf } from "#domain/jobs/job-phase.ts";
 import { type RestView, toRestView } from "#domain/jobs/job-rest.ts";
 import { hasBlankBacks } from "#domain/jobs/options/blank-backs.ts";
 import { findPrintEnd, joinCauses } from "#domain/jobs/print-end.ts";
@@ -180,7 +181,7 @@ function bookPrint(
     const { unsent } = holdAgain(view, job, reservation, { how: "settled", mayRetry, evidence });
     // All of the box's automatic retries of the job share one row.
     const isRepeat = job.unsent && unsent && reservation.by.kind === "box";
-    if (!awaitsTurn(job) && !isRepeat) appendStop(view, job, reservation, { ...evidence, reasons });
+    if (phaseOf(job) !== "queued" && !isRepeat) appendStop(view, job, reservation, { ...evidence, reasons });
   } else if (job) {
     // An order that was placed while a cut-off box printed the job has lost its document.
     if (job.order !== order?.id) endOrderOf(view, job);

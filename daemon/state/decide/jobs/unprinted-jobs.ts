@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import { isKeptAsRepeat, printsWithoutCard } from "#domain/jobs/automatic-print.ts";
 import type { Evidence } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation, Resolution } from "#domain/jobs/charges/reservation.ts";
-import { hasStrength, type Job, waitingReasons } from "#domain/jobs/job.ts";
+import { hasStrength, type Job, toHeldJob } from "#domain/jobs/job.ts";
 import { causesOfQuestion, toUnprintedQuestion } from "#domain/jobs/job-question.ts";
 import { findPrintEnd, isLastingRefusal } from "#domain/jobs/print-end.ts";
 import { isPool } from "#domain/printers/pool.ts";
@@ -55,14 +55,12 @@ export function holdAgain(view: View, job: Job, reservation: Reservation, releas
   // A suggestion stays, so that the retry counts it as declined.
   const isSuggestionKept = question?.refused === "rule-suggests" && (isRetried || !told);
   const isOutdated = isAnswered || (!isRetried && causesOfQuestion(question).length > 0);
-  const held: Job = {
+  const held = toHeldJob({
     ...rest,
     ...(isRetried ? { unsent: true } : {}),
     ...defined({ question: isSuggestionKept ? question : (told ?? (isOutdated ? undefined : question)) }),
-    state: "pending-held",
-    reasons: waitingReasons(job),
     resolved: [...job.resolved, id],
-  };
+  });
   view.put(keys.job(job.id), held);
   if (!user) return held;
   if (told && !(isRetried && job.unsent && by.kind === "box"))

@@ -4,7 +4,7 @@ import { defined } from "#domain/defined.ts";
 import { nobody, type ReservationId, revenueAccount, rowId } from "#domain/ids.ts";
 import type { Settlement } from "#domain/jobs/charges/final-charge.ts";
 import type { PrintOwner } from "#domain/jobs/charges/reservation.ts";
-import type { Job } from "#domain/jobs/job.ts";
+import { isReleased, type Job } from "#domain/jobs/job.ts";
 import type { PrintRoomOrder } from "#domain/jobs/print-room-order.ts";
 import { budgetOwnerOfAccount, toBudgetName } from "#domain/limits/purse.ts";
 import { type Attribution, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
@@ -37,7 +37,7 @@ export function bookUnreservedPrint(view: View, made: UnreservedPrint, settlemen
   const order = findPrintedOrder(view, made, settlement);
   const attribution = made.attribution ?? order?.attribution ?? deriveAttribution(view, live, settlement);
   const isOrderedAnew = live?.order !== undefined && live.order !== order?.id;
-  const isSecond = !live || live.reservation !== undefined || isOrderedAnew || live.sender.user !== made.user;
+  const isSecond = !live || isReleased(live) || isOrderedAnew || live.sender.user !== made.user;
   const owner = { user: order?.user ?? made.user, order: order?.id };
   const ids = isSecond ? openSecondPrint(view, made, owner) : undefined;
   const print = { ...made, ...ids };

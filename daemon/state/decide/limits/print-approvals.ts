@@ -5,7 +5,8 @@ import { defined } from "#domain/defined.ts";
 import type { JobId, OrderId, PrinterName, UserId } from "#domain/ids.ts";
 import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
-import { isHeld, isPendingDeletion, type Job } from "#domain/jobs/job.ts";
+import { type Job, refuseUnlessReleasable } from "#domain/jobs/job.ts";
+import { rulesOf } from "#domain/jobs/job-phase.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import {
   type ApprovalTerms,
@@ -146,8 +147,9 @@ export const priceForApproval: typeof priceRelease = (view, job, ...print) => {
 export function requestPrintApproval(command: Command<"request-print-approval">, view: View): Done | Refusal {
   const { by, printer, candidates } = command;
   const job = view.get(keys.job(command.job));
-  if (!job || isPendingDeletion(job, view.at)) return refuse("job-not-found");
-  if (!isHeld(job)) return refuse("job-not-possible");
+  if (!job) return refuse("job-not-found");
+  const unreleasable = refuseUnlessReleasable(job, view.at);
+  if (unreleasable) return unreleasable;
   const { ticket = job.ticket } = command;
   const priced = priceForApproval(view, job, printer, ticket, command.engines);
   if (isRefusal(priced)) return priced;
@@ -207,8 +209,7 @@ function notifyApprover(
 /** Whether a request waits for an answer, and is still about the job as it is now. */
 export const isRequestOpen = (job: Job, { state, terms }: PrintApproval, now: number): boolean =>
   state === "asked" &&
-  isHeld(job) &&
-  !isPendingDeletion(job, now) &&
+  rulesOf(job, now).mayRelease === true &&
   terms.owner === job.sender.user &&
   isSameTicket(terms.ticket, job.ticket);
 

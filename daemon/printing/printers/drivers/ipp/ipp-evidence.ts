@@ -7,7 +7,7 @@ import {
   type FinalState,
   rejectedReason,
 } from "#domain/jobs/charges/page-count-evidence.ts";
-import type { JobState } from "#domain/jobs/job.ts";
+import type { JobState } from "#domain/jobs/job-phase.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
 /** A summary of what the printer has reported about one job so far. */

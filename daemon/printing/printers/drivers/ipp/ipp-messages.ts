@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { defined } from "#domain/defined.ts";
 import type { ReservationId } from "#domain/ids.ts";
-import type { JobState } from "#domain/jobs/job.ts";
+import type { JobState } from "#domain/jobs/job-phase.ts";
 import { nameSizeRange } from "#domain/jobs/paper/custom-sizes.ts";
 import { keepPlainestNames } from "#domain/jobs/paper/paper-choice.ts";
 import { bareMediaName, isSizeLimit } from "#domain/jobs/paper/paper-size.ts";
