@@ -12,7 +12,10 @@ import { toClusterUri } from "#printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts";
 import { isFault } from "#runtime/faults.ts";
+import { withoutEmpty } from "#state/decide/empty-fields.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
 import { toStoredSettings } from "#state/fields/printer-settings.ts";
+import { printerFields } from "#state/fields/printers.ts";
 import { type Language, say } from "#words/index.ts";
 import { isSilence, troubleSentence } from "#words/printing/ways-round.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
@@ -47,7 +50,8 @@ export async function savePrinter(
     login: typedLogin,
     ...rest
   } = settings;
-  if ((rest.format || typedLogin?.user) && !context.accounting.query({ name: "every-box-updated" }))
+  const given = withoutEmpty({ ...settings, login: typedLogin?.user });
+  if (namesNewField(printerFields, given) && !context.accounting.query({ name: "every-box-updated" }))
     return refuse("upgrade-under-way");
   // SNMP version 3 does not allow encryption without authentication.
   if (who?.encryption && who.password === "") return badInput("snmp.password", "too-short", { n: 8 });

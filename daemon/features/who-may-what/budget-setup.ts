@@ -6,44 +6,36 @@ import type { CommandId } from "#domain/ids.ts";
 import type { BudgetStanding } from "#domain/limits/budget.ts";
 import { type BudgetOwner, isSameBudget, toBudgetName } from "#domain/limits/purse.ts";
 import type { Money } from "#domain/money/money.ts";
-import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import type { Command } from "#state/commands.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
+import { budgetFields } from "#state/fields/limits.ts";
 import { say } from "#words/index.ts";
 import type { BudgetView, budgetRoutes, UnbudgetedView } from "./routes/budgets.ts";
 
+/** Every term is passed on. The answer keeps those that its schema names. */
 export function toBudgetView({ accounting }: Core, standing: BudgetStanding): BudgetView {
-  const { budget, title, balance, reserved, lent, spendable, warnBelow, nextRefill, manager } = standing;
-  const { owner, pays = false, groups, unlimited = false, code, refill, share, version = 0 } = budget;
+  const { budget, manager, nextRefill, ...figures } = standing;
+  const { owner, pays = false, groups, unlimited = false, refill, version = 0, ...terms } = budget;
   const head = manager && accounting.query({ name: "user", id: manager });
   return {
     ...owner,
-    title,
+    ...terms,
+    ...figures,
     purse: toBudgetName(owner),
-    balance,
-    reserved,
-    lent,
-    spendable,
     pays,
     unlimited,
-    warnBelow,
     version,
     ...defined({
       groups: groups && [...groups],
-      code,
       manager: head?.login,
       managerName: head?.name,
-      share: share && { amount: share.amount, span: share.span },
-      refill: refill && {
-        way: refill.way,
-        amount: refill.amount,
-        span: refill.span,
-        ...defined({ ceiling: refill.ceiling, next: nextRefill }),
-      },
+      refill: refill && { ...refill, ...defined({ next: nextRefill }) },
     }),
   };
 }
@@ -70,6 +62,8 @@ export async function saveBudget(
   { version, manager, others, ...terms }: BudgetTerms,
   by: Actor,
 ): Promise<BudgetView | Refusal> {
+  if (namesNewField(budgetFields, terms) && !core.accounting.query({ name: "every-box-updated" }))
+    return refuse("upgrade-under-way");
   const outcome =
     others || manager
       ? await openTogether(

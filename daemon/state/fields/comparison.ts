@@ -14,7 +14,13 @@ export interface AuditedField<Label = string> extends ValueFormat {
 }
 
 /** A `FieldRule` without the types of its record. */
-type Rule = "internal" | readonly Rule[] | ValueRule | GroupRule | EntriesRule;
+type Rule =
+  | "internal"
+  | { readonly isInternal: true }
+  | readonly Rule[]
+  | ValueRule
+  | GroupRule
+  | EntriesRule;
 interface ValueRule extends ValueFormat {
   readonly label?: string;
   readonly storedAs?: string;
@@ -50,7 +56,7 @@ export const createComparison = (table: object): Comparison =>
   fromRule({ fields: table as GroupRule["fields"] }, { path: [], labels: [], keys: [] });
 
 function fromRule(rule: Rule, place: Place): Comparison {
-  if (rule === "internal") return join([]);
+  if (rule === "internal" || "isInternal" in rule) return join([]);
   if ("audit" in rule) return fromValueRule(rule, place);
   if ("fields" in rule) return fromGroupRule(rule, place);
   return "each" in rule ? fromEntriesRule(rule, place) : join(rule.map((part) => fromRule(part, place)));

@@ -62,10 +62,17 @@ type EntriesRule<Value> = { readonly key?: ValueFormat } & ([Value] extends [rea
 
 type SingleRule<Value, Parent> = ValueRule<Value, Parent> | GroupRule<Value> | EntriesRule<Value>;
 
+export interface FieldFacts {
+  /** An empty text or list, `false` or 0 is stored. In any other field, such a value removes the field. */
+  readonly keepsEmpty?: true;
+  /** The previous release lacks the field, which is therefore refused until every box is updated. */
+  readonly isNew?: true;
+}
+
 /** `internal` is a field that no operator edits: the record's name, its version, what a box measures. */
-export type FieldRule<Value, Parent = unknown> =
+type FieldRule<Value, Parent = unknown> =
   | "internal"
-  | SingleRule<Value, Parent>
+  | (SingleRule<Value, Parent> & FieldFacts)
   | readonly SingleRule<Value, Parent>[];
 
 /** Unlike `keyof`, these two include the fields that only some members of a union have. */
@@ -76,10 +83,32 @@ export type FieldTable<Record> = {
   readonly [Field in FieldOf<Record>]: FieldRule<NonNullable<ValueOf<Record, Field>>, Record>;
 };
 
+export interface ReleaseFacts {
+  /**
+   * Whether the field can change a job's price, its payer, or whether it may print. Records that agree in all such
+   * fields share one check of a job. `indirectly`: the code that groups them looks at the field's effect instead.
+   */
+  readonly decidesRelease: boolean | "indirectly";
+}
+
+/** The table of a record of which many are checked as one. Its internal fields too say whether they decide. */
+export type ReleaseTable<Record> = {
+  readonly [Field in keyof Record]-?: ReleaseFacts &
+    (Exclude<FieldRule<NonNullable<Record[Field]>, Record>, string> | { readonly isInternal: true });
+};
+
+/** An internal field that no release reads. */
+export const inert = { decidesRelease: false, isInternal: true } as const;
+
 /** The fields of a table that an operator edits. */
 export type EditedField<Table> = {
-  [Field in keyof Table]: Table[Field] extends "internal" ? never : Field;
+  [Field in keyof Table]: Table[Field] extends "internal" | { readonly isInternal: true } ? never : Field;
 }[keyof Table];
+
+/** Fields that are left out stay as they are. `null` removes one, and so does an empty value unless it is kept. */
+export type ChangeOf<Record, Field extends keyof Record> = {
+  readonly [Each in Field]?: (Record[Each] extends true | undefined ? boolean : Record[Each] & {}) | null;
+};
 
 /** The keys of all texts that a rule needs. */
 export type LabelOf<Rule> = Rule extends readonly (infer Part)[]

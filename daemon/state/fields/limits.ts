@@ -5,7 +5,7 @@ import { toHoursText } from "#domain/limits/opening-hours.ts";
 import { type ConditionAudit, conditions, type Rule, type RuleBook } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf, type OwnedPayerSetting } from "#domain/limits/purse.ts";
 import type { Quota } from "#domain/limits/quota.ts";
-import { type FieldTable, within } from "./field-table.ts";
+import { type EditedField, type FieldTable, inert, type ReleaseTable, within } from "./field-table.ts";
 
 export const quotaFields = {
   owner: "internal",
@@ -28,13 +28,15 @@ export const quotaFields = {
   version: "internal",
 } as const satisfies FieldTable<Quota>;
 
+/** Activities whose budgets agree in the deciding terms share their samples (`alike-activities.ts`). */
 export const budgetFields = {
-  owner: "internal",
-  pays: { audit: "switch", storedAs: "pays" },
-  groups: { audit: "name", storedAs: "groups" },
-  code: { audit: "name", storedAs: "accountingCode" },
-  unlimited: { audit: "switch", storedAs: "unlimited" },
+  owner: { decidesRelease: "indirectly", isInternal: true },
+  pays: { decidesRelease: true, audit: "switch", storedAs: "pays" },
+  groups: { decidesRelease: true, keepsEmpty: true, audit: "name", storedAs: "groups" },
+  code: { decidesRelease: false, audit: "name", storedAs: "accountingCode" },
+  unlimited: { decidesRelease: "indirectly", audit: "switch", storedAs: "unlimited" },
   refill: {
+    decidesRelease: "indirectly",
     fields: {
       way: { audit: "word", words: "budget.refill", label: "budget.refill" },
       amount: [
@@ -47,17 +49,21 @@ export const budgetFields = {
     },
   },
   share: {
+    decidesRelease: "indirectly",
     fields: {
       amount: { audit: "money", storedAs: "memberShare" },
       span: { audit: "word", storedAs: "shareSpan" },
       zone: "internal",
     },
   },
-  warnBelow: { audit: "money", storedAs: "warnBelow" },
-  within,
-  generation: "internal",
-  version: "internal",
-} as const satisfies FieldTable<Budget>;
+  warnBelow: { decidesRelease: false, keepsEmpty: true, audit: "money", storedAs: "warnBelow" },
+  within: { decidesRelease: false, ...within },
+  generation: inert,
+  version: inert,
+} as const satisfies ReleaseTable<Budget>;
+
+/** What an operator sets of a budget. `within` follows from who opened it. */
+export type BudgetTerm = Exclude<EditedField<typeof budgetFields>, "within">;
 
 export const payerFields = {
   owner: "internal",

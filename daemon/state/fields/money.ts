@@ -109,7 +109,12 @@ export const contractFields = {
   site: { audit: "name", label: "audit.field.site" },
   mode: { audit: "word", words: "contracts.mode", label: "admin.printer.spool" },
   fields: { each: { audit: "text", label: "printer.tab.settings" } },
-  amounts: { audit: "money", label: "contracts.amounts", read: (amounts) => amounts.map(String) },
+  amounts: {
+    keepsEmpty: true,
+    audit: "money",
+    label: "contracts.amounts",
+    read: (amounts) => amounts.map(String),
+  },
   offered: { audit: "switch", label: "contracts.offered" },
   changedAt: "internal",
   version: "internal",

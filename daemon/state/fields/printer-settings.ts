@@ -19,7 +19,7 @@ export type PrinterChange = Omit<Settings, "snmp" | "accounting" | "login"> & {
 };
 
 const printerSettings = Object.entries(printerFields).flatMap(([field, rule]) =>
-  rule === "internal" ? [] : [field as PrinterSetting],
+  "isInternal" in rule ? [] : [field as PrinterSetting],
 );
 
 /** Picks the settings that have a value, in the order of the table. */
@@ -49,8 +49,3 @@ export const pickPlainSettings = (
       return value === undefined || value === false || typeof value === "object" ? [] : [[field, value]];
     }),
   );
-
-/** The settings in which printers may differ and still be checked together for a release. */
-export const uncomparedSettings: readonly string[] = printerSettings.filter(
-  (field) => printerFields[field].decidesRelease !== true,
-);

@@ -3,24 +3,11 @@ import { type Hours, toHoursText } from "#domain/limits/opening-hours.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import type { Printer, Queue, Terminal } from "#domain/printers/printing.ts";
 import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
-import { type FieldRule, type FieldTable, title } from "./field-table.ts";
+import { type FieldTable, inert, type ReleaseTable, title } from "./field-table.ts";
 
-interface SettingFacts {
-  /**
-   * Whether the setting can change a job's price, or whether it may print. A job is checked once for all printers
-   * that agree in such settings. `indirectly`: `alike-printers.ts` compares its effect instead of its value.
-   */
-  readonly decidesRelease: boolean | "indirectly";
-}
-
-type PrinterTable = {
-  readonly [Field in keyof Printer]-?: FieldRule<NonNullable<Printer[Field]>, Printer> &
-    (string | SettingFacts);
-};
-
-/** Every field that is not `internal` is a setting: `set-printer` takes it, and an undo restores it. */
+/** Every field that is not internal is a setting: `set-printer` takes it, and an undo restores it. */
 export const printerFields = {
-  name: "internal",
+  name: { decidesRelease: "indirectly", isInternal: true },
   // A printer that is no device has a driver's name for an address.
   uri: {
     decidesRelease: "indirectly",
@@ -66,24 +53,25 @@ export const printerFields = {
       sealed: { audit: "hidden", label: "printer.accounting.code" },
     },
   },
-  format: { decidesRelease: "indirectly", audit: "name", label: "printer.format" },
+  format: { decidesRelease: "indirectly", isNew: true, audit: "name", label: "printer.format" },
   login: {
     decidesRelease: false,
+    isNew: true,
     label: "printer.login",
     fields: {
       user: { audit: "text", label: "printer.login.user" },
       sealed: { audit: "hidden", label: "audit.field.password" },
     },
   },
-  version: "internal",
-  capabilities: "internal",
-  identity: "internal",
-  formerModel: "internal",
-  evidence: "internal",
-  countsNothing: "internal",
-  calibration: "internal",
-  habits: "internal",
-} as const satisfies PrinterTable;
+  version: inert,
+  capabilities: { decidesRelease: true, isInternal: true },
+  identity: inert,
+  formerModel: { decidesRelease: true, isInternal: true },
+  evidence: inert,
+  countsNothing: { decidesRelease: true, isInternal: true },
+  calibration: inert,
+  habits: { decidesRelease: "indirectly", isInternal: true },
+} as const satisfies ReleaseTable<Printer>;
 
 export const queueFields = {
   name: "internal",

@@ -14,7 +14,8 @@ import type { Rule } from "#domain/limits/print-rule.ts";
 import { displayName, type Printer } from "#domain/printers/printing.ts";
 import type { Refusal, RefusalCode } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { uncomparedSettings } from "../fields/printer-settings.ts";
+import { createDecidingPicker } from "../fields/field-facts.ts";
+import { printerFields } from "../fields/printers.ts";
 import { readRightsOf } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { groupsOf } from "../people/groups.ts";
@@ -26,22 +27,12 @@ import type { StateReader } from "../storage/reader.ts";
 /** With up to this many printers, deciding at each costs less than comparing them. */
 const maxUncompared = 3;
 
-/** An `internal` field of a printer counts as a difference unless it is listed here. */
-const uncompared = new Set([
-  ...uncomparedSettings,
-  "name",
-  "version",
-  "evidence",
-  "calibration",
-  "identity",
-  "habits",
-]);
+const pickDeciding = createDecidingPicker(printerFields);
 
 /** Returns a text that is equal for printers with the same equipment. */
 function describeEquipment(printer: Printer): string {
-  const compared = Object.fromEntries(Object.entries(printer).filter(([field]) => !uncompared.has(field)));
   const capabilities = printer.capabilities && { ...printer.capabilities, askedAt: 0 };
-  return JSON.stringify({ ...compared, capabilities, scheme: printer.uri.split(":", 1) });
+  return JSON.stringify({ ...pickDeciding(printer), capabilities, scheme: printer.uri.split(":", 1) });
 }
 
 const descriptions = new WeakMap<Printer, string>();

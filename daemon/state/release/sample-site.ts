@@ -13,6 +13,8 @@ import { entryOf } from "#domain/people/group-nesting.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { createDecidingPicker } from "../fields/field-facts.ts";
+import { budgetFields } from "../fields/limits.ts";
 import { readRightsOf } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { calendarOf } from "../place-time.ts";
@@ -59,6 +61,7 @@ const noQueue: Queue = {
 };
 const noPrinter: Printer = { name: "" as PrinterName, uri: "", price: "" as PriceName };
 
+const pickDecidingTerms = createDecidingPicker(budgetFields);
 const readQueues = deriveFrom("/q/queue/", (queues) => queues);
 
 /** A rule that refuses one-sided pages, or one size, keeps nobody from printing. */
@@ -110,6 +113,7 @@ export class SampleSite {
   readonly hasPrinters: boolean;
   readonly #real: StateReader;
   readonly #records = new Map<string, unknown>();
+  readonly #variants = new Map<string, number>();
   readonly #divisions = new Map<string, PrinterDivision>();
   /** The most usual come first. */
   readonly #sets: readonly PrinterSet[];
@@ -181,12 +185,20 @@ export class SampleSite {
     this.#records.set(keys.queue(name), queue);
   }
 
-  /** Puts an activity with a budget that never runs out into the site. Returns its name, which nobody can type. */
-  makeUpActivity(number: number, { pays }: Pick<Budget, "pays">): string {
-    const owner = { kind: "activity", name: `\0${number} ${pays}` } as const;
+  /**
+   * Puts an activity into the site whose budget has the deciding terms of this one, and never runs out. Returns its
+   * name, which nobody can type.
+   */
+  makeUpActivity(number: number, budget: Budget): string {
+    const terms = pickDecidingTerms(budget);
+    // The keys of budgets ignore capitals and accents, so the name holds a number and not the terms themselves.
+    const text = JSON.stringify(terms);
+    const variant = this.#variants.get(text) ?? this.#variants.size;
+    this.#variants.set(text, variant);
+    const owner = { kind: "activity", name: `\0${number} ${variant}` } as const;
     const id = budgetAccount(owner);
     this.#records
-      .set(keys.budget(id), { owner, ...defined({ pays }) })
+      .set(keys.budget(id), { owner, ...terms })
       .set(keys.account(id), openAccount(id, false))
       .set(keys.unit(owner.kind, owner.name), owner)
       .set(keys.quota(owner.kind, owner.name), undefined);

@@ -1,7 +1,8 @@
 // The terms of a budget, each edited separately: who is in charge, for whom and when it pays, its refill, each member's
 // share, its warning and its code.
 import { Text } from "@mantine/core";
-import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
+import { Fragment, type ReactNode } from "react";
+import type { BudgetTerm, BudgetView } from "#features/who-may-what/routes/budgets.ts";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { bindParts } from "#shared/forms/fields.ts";
@@ -42,7 +43,7 @@ interface Props {
 /** Returns a function that builds the props for editing and saving one term of the budget. */
 function useSaving({ kind, name, version }: BudgetView) {
   const mayChange = usePermissions()("local.change");
-  return <Value,>(term: string, toBody: (value: Value) => unknown = (value) => value) => ({
+  return <Value,>(term: BudgetTerm, toBody: (value: Value) => unknown = (value) => value) => ({
     version,
     save: mayChange
       ? (value: Value, seen: number) =>
@@ -57,52 +58,63 @@ function useSaving({ kind, name, version }: BudgetView) {
 export function BudgetTerms({ budget }: Props) {
   const { say, money } = useWords();
   const saving = useSaving(budget);
+  const editSwitch = (term: "pays" | "unlimited") => (
+    <ValueFact<boolean>
+      label={say(`budget.terms.${term}`)}
+      value={budget[term]}
+      format={(isOn) => say(isOn ? "fact.yes" : "fact.no")}
+      {...saving<boolean>(term)}
+    >
+      {(bound) => <SwitchField label={say(`budget.terms.${term}`)} {...bound} />}
+    </ValueFact>
+  );
+  // In the order of the page. A term that is not edited here has `null`.
+  const editors: Record<BudgetTerm, ReactNode> = {
+    groups: budget.kind === "department" && <GroupsFact budget={budget} />,
+    refill: <RefillFact budget={budget} />,
+    share: <ShareFact budget={budget} />,
+    pays: editSwitch("pays"),
+    unlimited: editSwitch("unlimited"),
+    warnBelow: (
+      <ValueFact<number | null>
+        label={say("budget.terms.warn")}
+        value={budget.warnBelow}
+        format={(amount) => (amount === null ? "" : money(amount))}
+        {...saving<number | null>("warnBelow")}
+      >
+        {({ change }) => (
+          <MoneyInput
+            aria-label={say("budget.terms.warn")}
+            first={budget.warnBelow}
+            onAmount={(amount) => change(amount ?? null)}
+          />
+        )}
+      </ValueFact>
+    ),
+    code: (
+      <ValueFact<string>
+        label={say("budget.terms.code")}
+        value={budget.code ?? ""}
+        format={String}
+        {...saving<string>("code")}
+      >
+        {(bound) => (
+          <TextField
+            aria-label={say("budget.terms.code")}
+            {...bound}
+            maxLength={maxLengthOf("PATCH /api/v1/budgets/{kind}/{name}", "code")}
+          />
+        )}
+      </ValueFact>
+    ),
+  };
   return (
     <Section title={say("budget.terms")} isBare>
       <Facts>
         <HeadFact budget={budget} />
-        {budget.kind === "department" && <GroupsFact budget={budget} />}
-        <RefillFact budget={budget} />
-        <ShareFact budget={budget} />
-        {(["pays", "unlimited"] as const).map((term) => (
-          <ValueFact<boolean>
-            key={term}
-            label={say(`budget.terms.${term}`)}
-            value={budget[term]}
-            format={(isOn) => say(isOn ? "fact.yes" : "fact.no")}
-            {...saving<boolean>(term)}
-          >
-            {(bound) => <SwitchField label={say(`budget.terms.${term}`)} {...bound} />}
-          </ValueFact>
+        {Object.entries(editors).map(([term, editor]) => (
+          <Fragment key={term}>{editor}</Fragment>
         ))}
-        <ValueFact<number | null>
-          label={say("budget.terms.warn")}
-          value={budget.warnBelow}
-          format={(amount) => (amount === null ? "" : money(amount))}
-          {...saving<number | null>("warnBelow")}
-        >
-          {({ change }) => (
-            <MoneyInput
-              aria-label={say("budget.terms.warn")}
-              first={budget.warnBelow}
-              onAmount={(amount) => change(amount ?? null)}
-            />
-          )}
-        </ValueFact>
-        <ValueFact<string>
-          label={say("budget.terms.code")}
-          value={budget.code ?? ""}
-          format={String}
-          {...saving<string>("code")}
-        >
-          {(bound) => (
-            <TextField
-              aria-label={say("budget.terms.code")}
-              {...bound}
-              maxLength={maxLengthOf("PATCH /api/v1/budgets/{kind}/{name}", "code")}
-            />
-          )}
-        </ValueFact>
       </Facts>
     </Section>
   );

@@ -6,6 +6,7 @@ import { budgetProspects } from "#domain/limits/budget-outlook.ts";
 import { budgetKinds } from "#domain/limits/purse.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
+import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   amount,
   done,
@@ -16,7 +17,10 @@ import {
   typedLogin,
   version,
 } from "#http/schemas/shapes.ts";
+import type { BudgetTerm } from "#state/fields/limits.ts";
 import { quotaLine } from "./quotas.ts";
+
+export type { BudgetTerm };
 
 const kind = z.enum(budgetKinds);
 export const budgetParams = z.object({ kind, name: text });
@@ -77,7 +81,7 @@ export const budgetView = z
         "With the parameter `outlook`: what the budget has spent in the establishment's year, and whether it will last.",
       ),
     version,
-  })
+  } satisfies ShapeWith<BudgetTerm>)
   .meta({ id: "Budget" });
 export type BudgetView = z.output<typeof budgetView>;
 
@@ -177,7 +181,7 @@ export const budgetRoutes = defineRoutes("books", {
         .describe(
           "Opens further budgets of this kind on the same terms: all or none. None of them may exist, nor the first.",
         ),
-    }),
+    } satisfies ShapeWith<BudgetTerm>),
     answer: budgetView,
   },
   "DELETE /api/v1/budgets/{kind}/{name}": {

@@ -11,6 +11,7 @@ import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { actsAsHead } from "#state/access/trusted-credentials.ts";
+import { userFields } from "#state/fields/people.ts";
 import {
   belongsToUnit,
   budgetOf,
@@ -24,7 +25,6 @@ import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { nextVersion } from "../optimistic-locking.ts";
-import { alwaysStoredFields } from "../people/people.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 
 export interface BudgetMemberCommands {
@@ -106,7 +106,7 @@ function saveActivity(view: View, member: User, owner: BudgetOwner, isMember: bo
 }
 
 function saveUser(view: View, changed: User): User {
-  const user = withoutEmpty<User>({ ...changed, version: nextVersion(changed) }, alwaysStoredFields);
+  const user = withoutEmpty<User>({ ...changed, version: nextVersion(changed) }, userFields);
   view.put(keys.user(user.id), user);
   return user;
 }

@@ -1,18 +1,16 @@
 // Decides the commands of budgets: their terms, allocations, refills and removal.
 
 import { defined } from "#domain/defined.ts";
-import {
-  type Budget,
-  type BudgetAccount,
-  postAllocation,
-  type Refill,
-  type Share,
-} from "#domain/limits/budget.ts";
+import { type Budget, type BudgetAccount, postAllocation } from "#domain/limits/budget.ts";
 import { type BudgetOwner, budgetAccount, namesBudget } from "#domain/limits/purse.ts";
 import { availableCredit, spendableCredit } from "#domain/money/account.ts";
 import type { MoneyRow } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
+import type { ChangeOf } from "#state/fields/field-table.ts";
+import { type BudgetTerm, budgetFields } from "#state/fields/limits.ts";
 import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -26,6 +24,7 @@ import {
   done,
   usualRules,
 } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import {
@@ -36,16 +35,7 @@ import {
   saveBudget,
 } from "./budget-booking.ts";
 
-/** Terms that are left out stay as they are. `false`, `""` and `null` remove one. */
-export interface BudgetChange {
-  readonly pays?: boolean;
-  readonly groups?: readonly string[] | null;
-  readonly unlimited?: boolean;
-  readonly code?: string;
-  readonly refill?: Refill | null;
-  readonly share?: Share | null;
-  readonly warnBelow?: Money | null;
-}
+export type BudgetChange = ChangeOf<Budget, BudgetTerm>;
 
 export interface BudgetCommands {
   /** Opens the budget of a department or an activity, or changes its terms. */
@@ -96,29 +86,15 @@ export function setBudget(command: Command<"set-budget">, view: View): Budget | 
   const id = budgetAccount(owner);
   const before = budgetOf(view, owner);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
+  if (namesNewField(budgetFields, change) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const invalid = validateChange(change);
   if (invalid) return invalid;
   // An activity's budget pays for all of the activity's members, so it cannot be kept for some groups.
   if (change.groups && owner.kind === "activity") return refuse("bad-input", { field: "groups" });
   // What was due under the former terms is booked by those terms.
   bookDueRefill(view, id);
-  const { pays, groups, unlimited, code, refill, share, warnBelow, ...kept } = {
-    ...(before ?? toNewBudget(view, owner)),
-    ...change,
-  };
-  const budget: Budget = {
-    ...kept,
-    ...defined({
-      pays: pays || undefined,
-      groups: groups ?? undefined,
-      unlimited: unlimited || undefined,
-      code: code || undefined,
-      refill: refill ?? undefined,
-      share: share ?? undefined,
-      warnBelow: warnBelow ?? undefined,
-    }),
-    version: nextVersion(before),
-  };
+  const changed = { ...(before ?? toNewBudget(view, owner)), ...change, version: nextVersion(before) };
+  const budget = withoutEmpty<Budget>(changed, budgetFields);
   saveBudget(view, budget);
   appendAuditRow(view, command, "budget set", budget.owner.name);
   bookDueRefill(view, id);

@@ -25,6 +25,7 @@ import type { Payment, PaymentContract, PaymentState } from "#domain/money/payme
 import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { contractFields } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -123,7 +124,7 @@ function setPaymentContract(command: Command<"set-payment-contract">, view: View
     version: nextVersion(before),
     changedAt: view.at,
   };
-  const after = withoutEmpty<PaymentContract>(merged, ["fields", "amounts"]);
+  const after = withoutEmpty<PaymentContract>(merged, contractFields);
   const saved = before?.provider === after.provider ? view.get(keys.contractSecrets(name)) : undefined;
   const notRetyped = Object.keys(saved ?? {}).find((field) => secrets?.[field] === undefined);
   if (before && notRetyped !== undefined && !maySendSecret(destinationOf(before), destinationOf(after)))

@@ -17,6 +17,7 @@ import {
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
+import { sourceFields, userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -28,7 +29,6 @@ import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";
 import { wasRemoved } from "./leavers.ts";
-import { alwaysStoredFields } from "./people.ts";
 import { chooseSourceSecrets } from "./source-secrets.ts";
 import { hasAllAliases, nameSyncedUser, withoutSource } from "./synced-logins.ts";
 
@@ -139,7 +139,7 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
   const kept = command.source.kind === "scim" ? before : withoutToken;
   const changed = withoutEmpty<Source>(
     { ...defaults, ...kept, ...command.source, ...secrets, version: nextVersion(before) },
-    ["order"],
+    sourceFields,
   );
   const source = withholdFromSource(view, changed);
   view.put(keys.source(name), source);
@@ -194,7 +194,7 @@ function endRun(command: Command<"end-run">, view: View): SourceRun | Refusal {
   const fullAt = run.full && problem === undefined ? view.at : run.fullAt;
   const ended = withoutEmpty<SourceRun>(
     { ...run, endedAt: view.at, fullAt, counts, problem, detail, awaits, marker, left },
-    ["full"],
+    { full: { keepsEmpty: true } },
   );
   view.put(keys.run(command.source), ended);
   if (counts.added + counts.changed + counts.left > 0)
@@ -253,7 +253,7 @@ function syncPerson(command: Command<"sync-person">, view: View): SyncAnswer | R
       sources: withSource(present, sourceEntry),
       closed: false,
     },
-    alwaysStoredFields,
+    userFields,
   );
   const named = nameSyncedUser(view, after, { source, login, known });
   const isSettled = setLimit(view, named) && named.login === login && hasAllAliases(named);

@@ -12,6 +12,7 @@ import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#do
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -172,8 +173,6 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-/** User fields that are stored even when empty, because the empty value has a meaning. */
-export const alwaysStoredFields = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
 /** How many additional logins one user may have. */
 export const maxLogins = 10;
 
@@ -197,7 +196,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
       activities: keepOptionalActivities(given.activities ?? [], given),
       version: nextVersion(before),
     },
-    alwaysStoredFields,
+    userFields,
   );
   const user = setLogins(view, before, withoutEmptyScope(changed));
   const inDebt = applyCreditLimit(view, before, user);
@@ -294,7 +293,7 @@ export function setLogins(view: View, before: User | undefined, after: User): Us
   for (const login of former) if (!currentLogins.includes(login)) view.delete(keys.login("local", login));
   for (const login of currentLogins)
     if (!former.includes(login)) view.put(keys.login("local", login), after.id);
-  return logins === undefined ? after : withoutEmpty<User>({ ...after, logins }, alwaysStoredFields);
+  return logins === undefined ? after : withoutEmpty<User>({ ...after, logins }, userFields);
 }
 
 /** The balance stays listed on the account. The login may be reused by a new user, who starts at 0. */

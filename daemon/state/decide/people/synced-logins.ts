@@ -3,10 +3,11 @@
 // supplies it.
 import type { SourceName } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
+import { userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { withoutEmpty } from "../empty-fields.ts";
-import { alwaysStoredFields, maxLogins, removeNamesake, setLogins } from "./people.ts";
+import { maxLogins, removeNamesake, setLogins } from "./people.ts";
 
 interface Naming {
   readonly source: SourceName;
@@ -98,10 +99,7 @@ function assignLogins(
   // that both share it.
   if (other.login.startsWith(`${login}@`)) view.put(keys.namesakes(login), [other.id, before.id]);
   const remainingLogins = other.logins?.filter((each) => each !== login);
-  view.put(
-    keys.user(other.id),
-    withoutEmpty<User>({ ...other, logins: remainingLogins }, alwaysStoredFields),
-  );
+  view.put(keys.user(other.id), withoutEmpty<User>({ ...other, logins: remainingLogins }, userFields));
   return withLogins(login, logins);
 }
 

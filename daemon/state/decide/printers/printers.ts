@@ -14,6 +14,7 @@ import { applyHabits, asAnnounced, changeHabits, type HabitChange } from "#domai
 import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { namesNewField } from "#state/fields/field-facts.ts";
 import { type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -100,7 +101,7 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
   if (before?.login && command.login === undefined && !maySendJobSecrets(formerUri, command.uri))
     return refuseWithoutSecret("login.password");
   const settings = toStoredSettings({ ...before, ...defined(command), price });
-  if ((settings.format || settings.login) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
+  if (namesNewField(printerFields, settings) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   // Keep the version if no setting changed, as when only the capabilities are refreshed.
   const isSame =
     before !== undefined && JSON.stringify(toStoredSettings(before)) === JSON.stringify(settings);
