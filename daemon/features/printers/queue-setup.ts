@@ -19,23 +19,11 @@ export function saveQueue(
   settings: QueueSettings,
   by: Actor,
 ): Promise<Queue | Refusal> {
-  const { mode, printers, title, trustedComputers, least, release, tell, closed } = settings;
-  const { defaults, driver, raw, paused, makeDefault, version } = settings;
+  const { least, driver, paused, makeDefault, version, ...plain } = settings;
   const queue = {
     name,
-    mode,
-    printers,
-    ...defined({
-      title,
-      trustedComputers,
-      leastStrength: least,
-      release,
-      tell,
-      closed,
-      defaults,
-      driver: driver && toStoredDriver(driver, printers),
-      raw,
-    }),
+    ...plain,
+    ...defined({ leastStrength: least, driver: driver && toStoredDriver(driver, plain.printers) }),
     ...(paused === undefined
       ? {}
       : buildPauseField(paused, accounting.query({ name: "queue", queue: name }))),

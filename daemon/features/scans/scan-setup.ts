@@ -15,6 +15,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
+import { withoutEmpty } from "#state/decide/empty-fields.ts";
 import { parseCloudServers, parseRecipients } from "./destinations/typed-destinations.ts";
 import type { routes } from "./routes.ts";
 
@@ -60,10 +61,7 @@ export async function saveScanner(
         ? ""
         : await hashChosenPassword(core.secrets, password, { login: name, name });
   if (isRefusal(ftpHash)) return ftpHash;
-  const filled = Object.entries({ ...before, ...changes, ftpHash }).filter(
-    ([, value]) => value !== undefined && value !== "" && value !== false,
-  );
-  const scanner = { ...Object.fromEntries(filled), name } as Scanner;
+  const scanner = withoutEmpty<Scanner>({ ...before, ...changes, ftpHash, name });
   const scanners = [...scanning.scanners.filter((each) => each !== before), scanner].sort((a, b) =>
     a.name < b.name ? -1 : 1,
   );

@@ -1,5 +1,5 @@
 // Asks a table of fields what it says besides the audit, so that no list of fields is kept beside it.
-import type { FieldFacts, ReleaseFacts } from "./field-table.ts";
+import type { FieldFacts } from "./field-table.ts";
 
 export type AnyTable = Readonly<Record<string, "internal" | (object & FieldFacts)>>;
 
@@ -10,16 +10,10 @@ export const hasFact = (table: AnyTable, field: string, fact: keyof FieldFacts):
 export const namesNewField = (table: AnyTable, change: object): boolean =>
   Object.keys(change).some((field) => hasFact(table, field, "isNew"));
 
-export type DecidingField<Table> = {
-  [Field in keyof Table]: Table[Field] extends { readonly decidesRelease: true } ? Field : never;
-}[keyof Table];
-
-/** Makes the function that keeps of a record only the fields in which alike records agree, in the table's order. */
-export function createDecidingPicker<Table extends Record<string, ReleaseFacts>>(table: Table) {
-  const fields = Object.keys(table).filter((field) => table[field]?.decidesRelease === true);
-  return <R extends object>(record: R): Pick<R, DecidingField<Table> & keyof R> => {
-    const picked: Partial<R> = {};
-    for (const field of fields as (keyof R)[]) if (record[field] !== undefined) picked[field] = record[field];
-    return picked as R;
-  };
-}
+/** Keeps what no operator edits, for a command that replaces all the rest. That includes unknown fields. */
+export const withoutEdited = <R extends object>(record: R | undefined, table: AnyTable): Partial<R> =>
+  Object.fromEntries(
+    Object.entries(record ?? {}).filter(
+      ([field]) => typeof table[field] !== "object" || "isInternal" in table[field],
+    ),
+  ) as Partial<R>;

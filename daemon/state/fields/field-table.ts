@@ -97,8 +97,9 @@ export type ReleaseTable<Record> = {
     (Exclude<FieldRule<NonNullable<Record[Field]>, Record>, string> | { readonly isInternal: true });
 };
 
-/** An internal field that no release reads. */
+/** Internal fields of such a table. */
 export const inert = { decidesRelease: false, isInternal: true } as const;
+export const indirect = { decidesRelease: "indirectly", isInternal: true } as const;
 
 /** The fields of a table that an operator edits. */
 export type EditedField<Table> = {

@@ -5,7 +5,14 @@ import { toHoursText } from "#domain/limits/opening-hours.ts";
 import { type ConditionAudit, conditions, type Rule, type RuleBook } from "#domain/limits/print-rule.ts";
 import { budgetOwnerOf, type OwnedPayerSetting } from "#domain/limits/purse.ts";
 import type { Quota } from "#domain/limits/quota.ts";
-import { type EditedField, type FieldTable, inert, type ReleaseTable, within } from "./field-table.ts";
+import {
+  type EditedField,
+  type FieldTable,
+  indirect,
+  inert,
+  type ReleaseTable,
+  within,
+} from "./field-table.ts";
 
 export const quotaFields = {
   owner: "internal",
@@ -30,7 +37,7 @@ export const quotaFields = {
 
 /** Activities whose budgets agree in the deciding terms share their samples (`alike-activities.ts`). */
 export const budgetFields = {
-  owner: { decidesRelease: "indirectly", isInternal: true },
+  owner: indirect,
   pays: { decidesRelease: true, audit: "switch", storedAs: "pays" },
   groups: { decidesRelease: true, keepsEmpty: true, audit: "name", storedAs: "groups" },
   code: { decidesRelease: false, audit: "name", storedAs: "accountingCode" },

@@ -3,11 +3,11 @@ import { type Hours, toHoursText } from "#domain/limits/opening-hours.ts";
 import type { Copier } from "#domain/printers/copier.ts";
 import type { Printer, Queue, Terminal } from "#domain/printers/printing.ts";
 import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
-import { type FieldTable, inert, type ReleaseTable, title } from "./field-table.ts";
+import { type FieldTable, indirect, inert, type ReleaseTable, title } from "./field-table.ts";
 
 /** Every field that is not internal is a setting: `set-printer` takes it, and an undo restores it. */
 export const printerFields = {
-  name: { decidesRelease: "indirectly", isInternal: true },
+  name: indirect,
   // A printer that is no device has a driver's name for an address.
   uri: {
     decidesRelease: "indirectly",
@@ -70,7 +70,7 @@ export const printerFields = {
   evidence: inert,
   countsNothing: { decidesRelease: true, isInternal: true },
   calibration: inert,
-  habits: { decidesRelease: "indirectly", isInternal: true },
+  habits: indirect,
 } as const satisfies ReleaseTable<Printer>;
 
 export const queueFields = {

@@ -35,15 +35,11 @@ export function createActivityReplacer(site: SampleSite): (real: string, place: 
   return (real, place) => {
     const owner = { kind: "activity", name: real } as const;
     const budget = mayPriceVary || named.has(foldForSearch(real)) ? undefined : budgetOf(state, owner);
-    if (
-      budget?.owner.name !== real ||
-      budget.share ||
-      quotaOf(state, owner) ||
-      unitOfBudget(state, owner).closed
-    )
+    const unit = budget && unitOfBudget(state, owner);
+    if (!unit || unit.closed || budget.owner.name !== real || budget.share || quotaOf(state, owner))
       return { real, standIn: real, maxPrice: Number.POSITIVE_INFINITY };
     const account = readBudget(state, budget).payable;
     const maxPrice = account.limited ? spendableCredit(account) : Number.POSITIVE_INFINITY;
-    return { real, standIn: site.makeUpActivity(place, budget), maxPrice };
+    return { real, standIn: site.makeUpActivity(place, unit, budget), maxPrice };
   };
 }

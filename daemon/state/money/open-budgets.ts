@@ -1,9 +1,7 @@
 // Finds the groups that pay from their own credit, but whose members can also spend a department's budget
 // because it pays for everybody there, or for a group that they are in.
-import { defined } from "#domain/defined.ts";
-import type { UserId } from "#domain/ids.ts";
-import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { makeUpUser } from "../people/person-kinds.ts";
 import type { UnitLabel } from "../people/unit-labels.ts";
 import { readWholeNesting } from "../people/units.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -46,17 +44,13 @@ export function listOpenBudgets(state: StateReader): readonly OpenBudgets[] {
 /** Leaves out people for whom another group has a budget or the establishment pay. */
 function findOpenBudget(
   state: StateReader,
-  { members, departmentName: name, units }: UnitLabel,
+  { members, departmentName: name, key }: UnitLabel,
 ): string | undefined {
   const budget =
     members > 0 && name !== undefined ? budgetOf(state, { kind: "department", name }) : undefined;
   if (!budget) return undefined;
-  const groups = units.flatMap((unit) => (unit.kind === "group" ? [unit.name] : []));
-  const member = {
-    id: "sample" as UserId,
-    groups,
-    ...defined({ department: name }),
-  } as Partial<User> as User;
+  // An activity that they may choose does not close the department's budget to them.
+  const member = makeUpUser({ ...JSON.parse(key), optionalActivities: [] });
   const { purse, because } = findPresetPurse(state, member, undefined);
   const isOpen = budget.groups
     ? purse === "credit" && because === "group" && isBudgetMember(state, member, budget.owner)

@@ -10,7 +10,7 @@ import { type Account, creditOf, fundsOf, ownBalance } from "#domain/money/accou
 import type { Nesting } from "#domain/people/group-nesting.ts";
 import { normalizeEmail } from "#domain/people/login.ts";
 import { takenMailboxOf } from "#domain/people/mailbox.ts";
-import { hasActivityChoice, isActivityUnasked } from "#domain/people/organisational-unit.ts";
+import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldEntraName } from "#domain/people/windows-name.ts";
 import { foldForSearch } from "#domain/search-text.ts";
@@ -39,9 +39,8 @@ export interface IndexedPerson {
   readonly id: UserId;
   /** Without capitals and accents. */
   readonly login: string;
-  /** The same object for people with the same site, groups, department and activities. */
+  /** The same object for people who agree in the fields that decide a release. */
   readonly belonging: object;
-  readonly hasActivityChoice: boolean;
   /** Their credit with what is lent to boxes, or a huge number if it has no limit. */
   readonly funds: number;
 }
@@ -105,7 +104,6 @@ class Person implements Record<PeopleColumn, string | number> {
   owed = false;
   guest = false;
   activityUnasked = false;
-  hasActivityChoice = false;
   /** Serial number of the last search that matched this person. */
   foundBy = 0;
   /** The block of the search index that holds this person's search text. */
@@ -419,7 +417,6 @@ export class PeopleIndex {
       closed: user.closed,
       guest: user.kind === "guest",
       activityUnasked: isActivityUnasked(user),
-      hasActivityChoice: hasActivityChoice(user),
       owed: account !== undefined && ownBalance(account) !== 0,
       email,
       mailbox: mailbox === email ? email : mailbox, // one string in memory where they are equal

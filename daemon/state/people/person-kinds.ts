@@ -1,16 +1,15 @@
-// Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. A new
-// check of a release that treats people differently must be added to `#describe`. A check that treats activities
-// differently must be added to `alike-activities.ts`.
+// Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. Which
+// fields of a person or a unit tell them apart is said by the tables in `fields/people.ts`.
 import type { Reach } from "#domain/access/role-permissions.ts";
 import { kindOf } from "#domain/boxes/establishment.ts";
-import { defined } from "#domain/defined.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { openAccount } from "#domain/money/account.ts";
-import { everyActivity } from "#domain/people/organisational-unit.ts";
+import { everyActivity, type UnitKind } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { pickDeciding, type UserTraits } from "../fields/deciding-fields.ts";
 import { quotaOf } from "../limits/remaining-quota.ts";
 import { listGroupsWithRights } from "../limits/rights.ts";
 import { createActivityReplacer, type Replacement } from "../money/alike-activities.ts";
@@ -25,11 +24,7 @@ import type { StateReader } from "../storage/reader.ts";
 import { readTable } from "../storage/tables.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import type { IndexedPerson } from "./people-index.ts";
-
-type Belonging = Pick<
-  User,
-  "site" | "groups" | "department" | "activities" | "optionalActivities" | "asksActivity"
->;
+import { findStoredUnit } from "./units.ts";
 
 /** People of one kind who also have the same units. */
 export interface Cohort<Kind> {
@@ -50,6 +45,20 @@ const listsOfPeopleApart = [
 ];
 
 const nobody = { id: "sample" as UserId, login: "" };
+
+/** Makes up somebody who has nothing but the fields that decide a release. */
+export const makeUpUser = (traits: UserTraits, { id, login }: Pick<User, "id" | "login"> = nobody): User => ({
+  id,
+  login,
+  realm: "local",
+  name: "",
+  limited: true,
+  release: "manual",
+  cards: [],
+  closed: false,
+  ...pickDeciding.user(traits),
+});
+
 const toFoldedSet = (names: readonly string[]): ReadonlySet<string> => new Set(names.map(foldForSearch));
 
 /** Puts a real activity in the place of its stand-in, wherever a kind names that. */
@@ -99,46 +108,34 @@ export class PersonKinds<Kind extends object> {
   }
 
   /** Returns undefined if the person's record is gone. */
-  find({ id, login, belonging, hasActivityChoice: hasChoice }: IndexedPerson): Kind | undefined {
+  find({ id, login, belonging }: IndexedPerson): Kind | undefined {
     const isApart = this.#named.logins.has(login) || this.#apart.some((people) => people.has(id));
-    const known = isApart || hasChoice ? undefined : this.#byUnits.get(belonging);
+    const known = isApart ? undefined : this.#byUnits.get(belonging);
     const user = known ? undefined : this.#site.state.get(keys.user(id));
     if (!user) return known;
     const kind = isApart ? this.#decide(user, user).kind : this.imagine(user);
-    // Whether somebody is asked for an activity is not among their units.
-    if (!isApart && !hasChoice) this.#byUnits.set(belonging, kind);
+    if (!isApart) this.#byUnits.set(belonging, kind);
     return kind;
   }
 
   /** Returns the kind of somebody with these units, who has no credit, in a period in which nobody has printed. */
-  imagine(belonging: Belonging): Kind {
+  imagine(belonging: UserTraits): Kind {
     const replacements = belonging.activities?.map(this.#replaceActivity) ?? [];
     const activities = replacements.map(({ standIn }) => standIn);
     const optionalActivities = replacements.flatMap(({ real, standIn }) =>
       belonging.optionalActivities?.includes(real) ? [standIn] : [],
     );
-    const { kind, price } = this.#decide({ ...belonging, activities, optionalActivities }, nobody);
-    if (replacements.some(({ maxPrice }) => price > maxPrice)) return this.#decide(belonging, nobody).kind;
+    const { kind, price } = this.#decide({ ...belonging, activities, optionalActivities });
+    if (replacements.some(({ maxPrice }) => price > maxPrice)) return this.#decide(belonging).kind;
     return replacements.filter(({ real, standIn }) => real !== standIn).reduce(this.#rename, kind);
   }
 
-  #decide(belonging: Belonging, { id, login }: Pick<User, "id" | "login">): Decided<Kind> {
+  #decide(belonging: UserTraits, person: Pick<User, "id" | "login"> = nobody): Decided<Kind> {
+    const { id } = person;
     const description = `${id} ${this.#describe(belonging)}`;
     const known = this.#kinds.get(description);
     if (known) return known;
-    const { site, groups, department, activities, optionalActivities, asksActivity } = belonging;
-    const units = defined({ site, groups, department, activities, optionalActivities, asksActivity });
-    const user: User = {
-      id,
-      login,
-      realm: "local",
-      name: "",
-      limited: true,
-      release: "manual",
-      cards: [],
-      closed: false,
-      ...units,
-    };
+    const user = makeUpUser(belonging, person);
     const { state } = this.#site;
     const [userKey, accountKey] = [keys.user(id), keys.account(userAccount(id))];
     const unused = overlayState(state, (key) => {
@@ -170,29 +167,42 @@ export class PersonKinds<Kind extends object> {
     return all;
   }
 
-  /** Leaves out the units that no setting names. */
-  #describe(belonging: Belonging): string {
+  /** Leaves out the units that no setting names. Any other deciding field counts as it is. */
+  #describe(belonging: UserTraits): string {
     const { state } = this.#site;
-    const { site, department, activities = [], asksActivity } = belonging;
-    const isLimited = (kind: BudgetOwner["kind"], name: string): boolean =>
-      (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) !== undefined;
+    const {
+      site,
+      groups,
+      department,
+      activities = [],
+      optionalActivities,
+      ...others
+    } = pickDeciding.user(belonging);
+    const isNamed = (kind: BudgetOwner["kind"], name: string): boolean =>
+      (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) !== undefined ||
+      this.#hasTraits(kind, name);
     const isDepartmentNamed =
       department !== undefined &&
-      (isLimited("department", department) || this.#named.departments.has(foldForSearch(department)));
+      (isNamed("department", department) || this.#named.departments.has(foldForSearch(department)));
     return JSON.stringify([
       groupsOf(state, belonging).filter((group) => this.#isGroupNamed(foldForSearch(group))),
       isDepartmentNamed && department,
-      activities.map((name) => (name === everyActivity || isLimited("activity", name)) && name),
-      activities.map((name) => belonging.optionalActivities?.includes(name) ?? false),
-      asksActivity,
-      site && state.get(keys.unit("site", site))?.zone,
+      activities.map((name) => (name === everyActivity || isNamed("activity", name)) && name),
+      activities.map((name) => optionalActivities?.includes(name) ?? false),
+      pickDeciding.unit(site ? findStoredUnit(state, "site", site) : undefined),
+      others,
     ]);
+  }
+
+  #hasTraits(kind: UnitKind, name: string): boolean {
+    return Object.keys(pickDeciding.unit(findStoredUnit(this.#site.state, kind, name))).length > 0;
   }
 
   #isGroupNamed(group: string): boolean {
     const isNamed =
       this.#hasSetting.get(group) ??
       (this.#named.groups.has(group) ||
+        this.#hasTraits("group", group) ||
         (["group-quotas", "group-payers", "grant-plans"] as const).some((table) =>
           readTable(this.#site.state, table).get(group),
         ));

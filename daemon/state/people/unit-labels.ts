@@ -1,11 +1,12 @@
 // The sites, groups, departments and activities (the "units") that people belong to, indexed by unit. People
-// with the same units share one label, so a unit's members are counted without a walk through all people.
+// who agree in `UserTraits` share one label, so a unit's members are counted without a walk through all people.
 
 import { isWithinReach, type Reach } from "#domain/access/role-permissions.ts";
 import { expandGroups, type Membership, type Nesting } from "#domain/people/group-nesting.ts";
 import { everyActivity, type UnitKind } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { pickDeciding } from "../fields/deciding-fields.ts";
 
 export interface UnitName {
   readonly kind: UnitKind;
@@ -13,6 +14,7 @@ export interface UnitName {
 }
 
 export interface UnitLabel {
+  /** Their `UserTraits` as JSON. */
   readonly key: string;
   /** The names of the units as text, by which the user list is sorted and searched. */
   readonly department: string;
@@ -20,9 +22,9 @@ export interface UnitLabel {
   readonly units: readonly UnitName[];
   readonly site: string | undefined;
   readonly departmentName: string | undefined;
-  /** Number of active users who have exactly these units. */
+  /** Number of active users who have this label. */
   members: number;
-  /** Number of users who have them, closed ones included. */
+  /** Number of users who have it, closed ones included. */
   holders: number;
   /** Serial number of the last count that included this label. */
   countedBy: number;
@@ -74,7 +76,7 @@ export class UnitLabels {
 
   /** Returns the label of a user's units, which is kept until it is released. */
   hold(user: User): UnitLabel {
-    const key = JSON.stringify([user.site, user.groups ?? [], user.department, user.activities ?? []]);
+    const key = JSON.stringify({ groups: [], activities: [], ...pickDeciding.user(user) });
     const label = this.#byKey.get(key) ?? this.#add(createLabel(key, user));
     label.holders += 1;
     return label;

@@ -14,8 +14,7 @@ import type { Rule } from "#domain/limits/print-rule.ts";
 import { displayName, type Printer } from "#domain/printers/printing.ts";
 import type { Refusal, RefusalCode } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { createDecidingPicker } from "../fields/field-facts.ts";
-import { printerFields } from "../fields/printers.ts";
+import { pickDeciding } from "../fields/deciding-fields.ts";
 import { readRightsOf } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { groupsOf } from "../people/groups.ts";
@@ -27,12 +26,14 @@ import type { StateReader } from "../storage/reader.ts";
 /** With up to this many printers, deciding at each costs less than comparing them. */
 const maxUncompared = 3;
 
-const pickDeciding = createDecidingPicker(printerFields);
-
 /** Returns a text that is equal for printers with the same equipment. */
 function describeEquipment(printer: Printer): string {
   const capabilities = printer.capabilities && { ...printer.capabilities, askedAt: 0 };
-  return JSON.stringify({ ...pickDeciding(printer), capabilities, scheme: printer.uri.split(":", 1) });
+  return JSON.stringify({
+    ...pickDeciding.printer(printer),
+    capabilities,
+    scheme: printer.uri.split(":", 1),
+  });
 }
 
 const descriptions = new WeakMap<Printer, string>();

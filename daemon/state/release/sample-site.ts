@@ -10,11 +10,11 @@ import { budgetAccount } from "#domain/limits/purse.ts";
 import { type Account, openAccount } from "#domain/money/account.ts";
 import { money, zero } from "#domain/money/money.ts";
 import { entryOf } from "#domain/people/group-nesting.ts";
+import type { Unit } from "#domain/people/organisational-unit.ts";
 import { mayPrintColor } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import { foldForSearch } from "#domain/search-text.ts";
-import { createDecidingPicker } from "../fields/field-facts.ts";
-import { budgetFields } from "../fields/limits.ts";
+import { pickDeciding } from "../fields/deciding-fields.ts";
 import { readRightsOf } from "../limits/rights.ts";
 import { readRuleBook } from "../limits/rule-books.ts";
 import { calendarOf } from "../place-time.ts";
@@ -61,7 +61,6 @@ const noQueue: Queue = {
 };
 const noPrinter: Printer = { name: "" as PrinterName, uri: "", price: "" as PriceName };
 
-const pickDecidingTerms = createDecidingPicker(budgetFields);
 const readQueues = deriveFrom("/q/queue/", (queues) => queues);
 
 /** A rule that refuses one-sided pages, or one size, keeps nobody from printing. */
@@ -70,8 +69,15 @@ const appliesToSamples = ({ off, when, action }: Rule): boolean =>
 
 const hasColor = ({ capabilities }: Printer): boolean => !capabilities || mayPrintColor(capabilities);
 
+/** Leaves out what passes, how the person signs in, and the equipment. */
+function pickLasting(printer: Printer) {
+  const { open, outOfService, pinNeeded, capabilities, formerModel, countsNothing, ...lasting } =
+    pickDeciding.printer(printer);
+  return lasting;
+}
+
 function toPlainPrinter(printer: Printer): Printer {
-  const { name, price, groups, cleared } = printer;
+  const { name, groups } = printer;
   const color = hasColor(printer);
   const capabilities = {
     makeModel: "",
@@ -84,7 +90,7 @@ function toPlainPrinter(printer: Printer): Printer {
     pageRanges: true,
     askedAt: 0,
   };
-  return { name, uri: "ipp:", price, capabilities, ...defined({ groups, cleared }) };
+  return { ...pickLasting(printer), name, uri: "ipp:", capabilities, ...defined({ groups }) };
 }
 
 /** What is lent to boxes or promised to a copier counts as left. */
@@ -186,13 +192,13 @@ export class SampleSite {
   }
 
   /**
-   * Puts an activity into the site whose budget has the deciding terms of this one, and never runs out. Returns its
-   * name, which nobody can type.
+   * Puts an activity that is like this one into the site, with a budget that never runs out. Returns its name, which
+   * nobody can type.
    */
-  makeUpActivity(number: number, budget: Budget): string {
-    const terms = pickDecidingTerms(budget);
-    // The keys of budgets ignore capitals and accents, so the name holds a number and not the terms themselves.
-    const text = JSON.stringify(terms);
+  makeUpActivity(number: number, unit: Unit, budget: Budget): string {
+    const [traits, terms] = [pickDeciding.unit(unit), pickDeciding.budget(budget)];
+    // The key of a budget ignores capitals and accents, so the name cannot hold this text itself.
+    const text = JSON.stringify([traits, terms]);
     const variant = this.#variants.get(text) ?? this.#variants.size;
     this.#variants.set(text, variant);
     const owner = { kind: "activity", name: `\0${number} ${variant}` } as const;
@@ -200,7 +206,7 @@ export class SampleSite {
     this.#records
       .set(keys.budget(id), { owner, ...terms })
       .set(keys.account(id), openAccount(id, false))
-      .set(keys.unit(owner.kind, owner.name), owner)
+      .set(keys.unit(owner.kind, owner.name), { ...owner, ...traits })
       .set(keys.quota(owner.kind, owner.name), undefined);
     return owner.name;
   }
@@ -220,10 +226,10 @@ export class SampleSite {
       const way = [
         isServed(printer),
         mode === "tracked",
-        confidential,
+        confidential === true,
         ruledQueues.has(foldForSearch(name)) && name,
       ];
-      return [way, rules, isSeen(printer), printer.price, printer.cleared, hasColor(printer)].join("\n");
+      return JSON.stringify([way, rules, isSeen(printer), pickLasting(printer), hasColor(printer)]);
     };
     const sets = Map.groupBy(printers, (printer) => [describe(printer), printer.groups].join("\n"));
     const rankOf = ({ queue }: Pick<SamplePrinter, "queue">): number => Number(queue.mode === "tracked");

@@ -13,6 +13,7 @@ import {
   done,
   usualRules,
 } from "#state/decide/command-table.ts";
+import { withoutEmpty } from "#state/decide/empty-fields.ts";
 import { isStale, nextVersion } from "#state/decide/optimistic-locking.ts";
 import { versionConflict } from "#state/decide/printers/setup-changes.ts";
 import { appendAuditRow } from "#state/decide/reports/audit.ts";
@@ -105,12 +106,12 @@ function setLease(command: Command<"set-lease">, view: View): Done | Refusal {
     trueUpMonths,
     ...merged
   } = { ...newLease, ...before, ...terms };
-  const optional = defined({
-    pool: pool.length > 0 ? pool : undefined,
-    blackMinimum: blackMinimum || undefined,
-    colorMinimum: colorMinimum || undefined,
-    readingDays: readingDays || undefined,
-    trueUpMonths: trueUpMonths || undefined,
+  const optional = withoutEmpty<Partial<Lease>>({
+    pool,
+    blackMinimum,
+    colorMinimum,
+    readingDays,
+    trueUpMonths,
   });
   const wrongPool = checkPool(view, pool, before);
   if (wrongPool) return wrongPool;

@@ -15,6 +15,8 @@ import type { BoxId } from "#domain/ids.ts";
 import { folderPathPattern, serverOf } from "#domain/jobs/scans/scan.ts";
 import { timePattern } from "#domain/limits/opening-hours.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { nightlyBackupFields } from "#state/fields/establishment.ts";
+import { withoutEdited } from "#state/fields/field-facts.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -77,12 +79,9 @@ function setNightlyBackup(command: Command<"set-nightly-backup">, view: View): N
   if (before && !saved && plan.user && secrets.password === undefined) return badInput("password", "missing");
   const {
     failure: _mended,
-    paused: _confirmed,
     lacksSecrets: _entered,
-    user: _user,
-    otherDisk: _disk,
     ...rest
-  } = before ?? { since: view.at, files: [] };
+  } = { since: view.at, files: [], ...withoutEdited(before, nightlyBackupFields) };
   const isSamePlace = before?.folder === plan.folder;
   const place = isSamePlace ? {} : { since: view.at, files: [] };
   const needsBackup = secrets.passphrase !== undefined || plan.otherDisk !== before?.otherDisk;

@@ -10,6 +10,8 @@ import {
 } from "#domain/limits/purse.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { withoutEdited } from "#state/fields/field-facts.ts";
+import { payerFields } from "#state/fields/limits.ts";
 import { budgetOf, isPayerRemoved } from "#state/money/budgets.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -44,15 +46,15 @@ function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: Ow
   const budget = budgetOf(view, named);
   if (named && !budget) return notFound("budget", named.name);
   if (!command.setting && !before) return {};
-  const { forbidsCredit: _forbidden, generation: _generation, ...kept } = before ?? {};
+  const { generation: _generation, ...kept } = withoutEdited(before, payerFields);
+  const { forbidsCredit, ...asked } = command.setting ?? {};
   const setting = command.setting && {
     ...kept,
+    ...asked,
     owner,
     pays: budget ? toBudgetName(budget.owner) : command.setting.pays,
     ...defined({ generation: budget?.generation }),
-    ...(command.setting.forbidsCredit && command.setting.pays !== "credit"
-      ? { forbidsCredit: true as const }
-      : {}),
+    ...(forbidsCredit && command.setting.pays !== "credit" ? { forbidsCredit: true as const } : {}),
     version: nextVersion(before),
   };
   if (user && setting) view.put(keys.payer(user.id), setting);

@@ -19,6 +19,8 @@ import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { withoutEdited } from "#state/fields/field-facts.ts";
+import { quotaFields } from "#state/fields/limits.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import {
   type CountedLimit,
@@ -64,8 +66,13 @@ export function setQuota(command: Command<"set-quota">, view: View): Quota | Ref
     return notFound("user", owner.name);
   if (Object.values(limits).some((limit) => !Number.isSafeInteger(limit) || limit < 0))
     return badInput("limit", "too-small", { n: 0 });
-  const { sheets: _sheets, now: _now, offered: _offered, ...carriedOver } = before ?? {};
-  const changed: Quota = { ...carriedOver, owner, limits, ...rest, version: nextVersion(before) };
+  const changed: Quota = {
+    ...withoutEdited(before, quotaFields),
+    owner,
+    limits,
+    ...rest,
+    version: nextVersion(before),
+  };
   const quota = { ...changed, immediate: immediateTerms(before, changed, view.at) };
   const isNone = Object.keys(limits).length === 0;
   if (owner.kind === "group")

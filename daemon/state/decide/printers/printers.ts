@@ -14,7 +14,7 @@ import { applyHabits, asAnnounced, changeHabits, type HabitChange } from "#domai
 import { deviceOf, isSameModel, type Printer, protocolOf } from "#domain/printers/printing.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
-import { namesNewField } from "#state/fields/field-facts.ts";
+import { namesNewField, withoutEdited } from "#state/fields/field-facts.ts";
 import { type PrinterChange, toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -138,7 +138,8 @@ function carryMeasurementsOver(
     ...defined({ calibration: command.calibration, habits: command.habits }),
   };
   if (!before) return restored;
-  const { capabilities, identity, formerModel, calibration, habits } = before;
+  const { formerModel, ...measured } = withoutEdited(before, printerFields);
+  const { identity } = measured;
   const device = compareDevices(identity, command.answering);
   // Each protocol has its own capabilities, and its own way to count.
   const isKept =
@@ -146,16 +147,7 @@ function carryMeasurementsOver(
       ? !(acceptsDevice && identity && command.answering && device !== "same")
       : device === "same" && protocolOf(before.uri) === protocolOf(command.uri);
   if (!isKept) return restored;
-  return {
-    ...defined({
-      capabilities,
-      identity,
-      calibration,
-      habits,
-      formerModel: acceptsDevice ? undefined : formerModel,
-    }),
-    ...pickCountingFields(before),
-  };
+  return acceptsDevice ? measured : { ...measured, ...defined({ formerModel }) };
 }
 
 /** A copier that moves keeps its trial, its panel and its counters. */

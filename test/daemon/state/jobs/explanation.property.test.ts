@@ -117,7 +117,6 @@ test("a user is listed as unable to print exactly if one black page is refused w
         id: amelie,
         login: "amelie",
         belonging: {},
-        hasActivityChoice: false,
         funds: fundsOf(accountOf(world)),
       };
       const ofMany = new PrintObstacles(reader);

@@ -118,7 +118,6 @@ test("explanations and lists know the share, and offer own credit only where it 
     id: amelie,
     login: "amelie",
     belonging: partial({}),
-    hasActivityChoice: false,
     funds: money(10_000),
   });
   assert.equal(new PrintObstacles(state).find(person), "budget");
