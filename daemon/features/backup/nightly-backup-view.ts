@@ -1,4 +1,5 @@
 // Presents the plan of the nightly backup, and how the last one went.
+
 import type { Core } from "#core.ts";
 import {
   type BackupFailure,
@@ -6,7 +7,7 @@ import {
   isBackupRunning,
   isOnOwnDisk,
 } from "#domain/boxes/nightly-backup.ts";
-import { defined } from "#domain/defined.ts";
+import { completeView } from "#http/complete-view.ts";
 import { type Language, say } from "#words/index.ts";
 import { backupFailureFacts } from "#words/problems/backup-failure.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
@@ -15,26 +16,22 @@ export function buildNightlyBackupView(core: Core, language: Language): NightlyB
   const { accounting, clock } = core;
   const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return { defaults: backupDefaults, version: 0, running: false };
-  const { at, folder, user, keep, paused = false, version = 1, files, failure } = backup;
+  const { paused = false, lacksSecrets = false, version = 1, files, failure } = backup;
   const [last] = files;
-  return {
-    plan: {
-      at,
-      folder,
-      keep,
-      paused,
-      lacksSecrets: backup.lacksSecrets === true,
-      sameDisk: isOnOwnDisk(backup),
-      ...defined({ user }),
-    },
+  const plan: NightlyBackupView["plan"] & object = completeView({
+    ...backup,
+    paused,
+    lacksSecrets,
+    sameDisk: isOnOwnDisk(backup),
+  });
+  return completeView({
+    plan,
     defaults: backupDefaults,
     version,
     running: isBackupRunning(backup, clock.now()),
-    ...defined({
-      last: last && { at: last.at, name: last.name, bytes: last.bytes, files: files.length },
-      failure: failure && toFailureView(failure, language),
-    }),
-  };
+    last: last && { at: last.at, name: last.name, bytes: last.bytes, files: files.length },
+    failure: failure && toFailureView(failure, language),
+  });
 }
 
 function toFailureView(

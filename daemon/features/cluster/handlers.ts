@@ -96,18 +96,18 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
   // The plan for a cut.
 
   "GET /api/v1/cluster/cut-plan": async ({ accounting, box, config }, { language, signal }) => {
-    const { each = 0, version = 0 } = accounting.query({ name: "cut-plan" }) ?? {};
+    const plan = { each: 0, version: 0, ...accounting.query({ name: "cut-plan" }) };
     const work = accounting.query({ name: "cut-forecast", here: box, limits: offlinePolicy(config.cutOff) });
     const boxes = (await finishInTurns(work, signal)).map((forecast) => ({
       ...forecast,
       sentence: describeForecast(language, config.currency, forecast),
     }));
-    return { each, version, worstCase: sumBy(boxes, ({ worstCase }) => worstCase), boxes };
+    return { ...plan, worstCase: sumBy(boxes, ({ worstCase }) => worstCase), boxes };
   },
 
   "PUT /api/v1/cluster/cut-plan": async ({ accounting }, { body, by }) => {
     const plan = await accounting.execute({ name: "set-cut-plan", by, ...body });
-    return isRefusal(plan) ? plan : { each: plan.each, version: plan.version ?? 0 };
+    return isRefusal(plan) ? plan : { version: 0, ...plan };
   },
 
   // Invite boxes to the cluster from a list of names and places.

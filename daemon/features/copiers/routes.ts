@@ -15,7 +15,7 @@ import {
 } from "#domain/printers/copier.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   done,
   priceName,
@@ -25,7 +25,6 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
-import type { copierFields } from "#state/fields/printers.ts";
 import { panelRoutes } from "./routes/panel.ts";
 
 export type { PanelView } from "./routes/panel.ts";
@@ -113,7 +112,7 @@ export const copierView = z
       .exactOptional()
       .describe("When and why the copier's counter readings were rejected."),
     version,
-  } satisfies ShapeWithEdited<typeof copierFields, "panel">)
+  })
   .meta({ id: "Copier" });
 export type CopierView = z.output<typeof copierView>;
 
@@ -183,7 +182,7 @@ export const routes = defineRoutes("printers", {
         .transform((value) => value as BoxId)
         .exactOptional(),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof copierFields, "panel">),
+    }),
     answer: copierView,
   },
   "DELETE /api/v1/copiers/{copier}": {

@@ -1,8 +1,10 @@
 // Presents copiers, and a person's own copier code.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import { type Copier, controlOf } from "#domain/printers/copier.ts";
+import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { copierCodeOf } from "#printing/printers/copier-codes.ts";
 import { findCodeMaker } from "./codes/registry.ts";
@@ -11,22 +13,20 @@ import type { CopierView } from "./routes.ts";
 import type { CopiersContext } from "./service.ts";
 
 export function buildCopierView(context: CopiersContext, record: Copier): CopierView {
-  const { version = 1, movedAt: _own, found, panel, ...copier } = record;
+  const { version = 1, found, panel, ...copier } = record;
   const point = context.copiers.point(copier.name);
-  return {
+  return completeView({
     ...copier,
     ...markIfShared(context, { kind: "copier", name: copier.name }),
     ...counterSupportOf(record),
     countersFound: found !== undefined,
     control: controlOf(record),
-    ...(panel ? { panelSignIn: true } : {}),
-    ...defined({
-      betterProfile: found?.betterProfile,
-      silentSince: point?.silentSince,
-      alarm: point?.record.alarm,
-    }),
+    panelSignIn: panel && true,
+    betterProfile: found?.betterProfile,
+    silentSince: point?.silentSince,
+    alarm: point?.record.alarm,
     version,
-  };
+  });
 }
 
 /** A person's code, in the forms that the site's copiers ask for. */

@@ -10,6 +10,7 @@ import type { Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { completeView } from "#http/complete-view.ts";
 import type { Call } from "#http/handler.ts";
 import type { Outcome } from "#state/commands.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
@@ -40,10 +41,10 @@ export async function grantCredit(
 export function saveGrantPlan(
   { accounting, zone }: Core,
   group: string,
-  { amount, span, adds }: PlanRequest,
+  { adds, ...terms }: PlanRequest,
   by: Actor,
 ): Promise<Outcome<"set-grant-plan">> {
-  const plan = { amount, span, zone, ...(adds ? { adds } : {}) };
+  const plan = { ...terms, zone, ...(adds ? { adds } : {}) };
   return accounting.execute({ name: "set-grant-plan", by, group, plan });
 }
 
@@ -58,9 +59,9 @@ export async function removeGrantPlan(
 }
 
 export const buildPlansView = (core: Core, plans: GrantPlans): { plans: GrantPlanView[] } => ({
-  plans: Object.values(plans).map(({ group, amount, span, adds }: GrantPlan) => {
+  plans: Object.values(plans).map((plan: GrantPlan): GrantPlanView => {
     const calendar = core.accounting.query({ name: "calendar" });
-    const next = firstDayOfNextSpan(span, dateAt(todayOf(core), core.zone), calendar);
-    return { group, amount, span, adds: adds ?? false, next };
+    const next = firstDayOfNextSpan(plan.span, dateAt(todayOf(core), core.zone), calendar);
+    return completeView({ adds: false, ...plan, next });
   }),
 });

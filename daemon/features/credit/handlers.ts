@@ -1,6 +1,5 @@
 // The API handlers of the credit feature.
 import { defined } from "#domain/defined.ts";
-import type { VatRule } from "#domain/money/vat.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { userCreditSize } from "#http/approvals/request-size.ts";
 import { previewId } from "#http/bulk-actions.ts";
@@ -259,12 +258,8 @@ export const handlers: Handlers<typeof routes> = {
 
   // The rule that says when VAT is due.
 
-  "GET /api/v1/ledger/vat-rule": (core) => toVatRuleView(core.accounting.query({ name: "vat" })),
+  "GET /api/v1/ledger/vat-rule": (core) => core.accounting.query({ name: "vat" }),
 
-  "PUT /api/v1/ledger/vat-rule": async (core, { body: { version, ...vat }, by }) => {
-    const rule = await core.accounting.execute({ name: "set-vat", by, vat, ...defined({ version }) });
-    return isRefusal(rule) ? rule : toVatRuleView(rule);
-  },
+  "PUT /api/v1/ledger/vat-rule": ({ accounting }, { body: { version, ...vat }, by }) =>
+    accounting.execute({ name: "set-vat", by, vat, ...defined({ version }) }),
 };
-
-const toVatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRule, "earlier"> => rule;

@@ -4,6 +4,7 @@
 import { hasSecret } from "#access/record-secrets.ts";
 import { defined } from "#domain/defined.ts";
 import type { Source, SourceRun } from "#domain/people/user-source.ts";
+import { completeView } from "#http/complete-view.ts";
 import { describeOtherSheets, describeUnused } from "#http/refused-rows.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import type { UnusedParts } from "#runtime/sheets/unused.ts";
@@ -30,24 +31,21 @@ const maxRefusedRows = 1_000;
 export function buildSourceView(context: DirectoriesContext, source: Source, language: Language): SourceView {
   const run = context.accounting.query({ name: "run", source: source.name });
   const { name, title, kind, order, domains = [], paused = false, options, version = 1 } = source;
-  const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
-  const cloud = kind === "cloud" ? cloudOptions.safeParse(options).data : undefined;
-  const list = kind === "list" ? listOptions.safeParse(options).data : undefined;
-  return {
+  return completeView({
     name,
+    title,
     kind,
     order,
-    domains: [...domains],
+    domains,
     paused,
     password: hasSecret(context, "source", source),
     version,
-    ...defined({ title }),
-    ...(directory ? { directory } : {}),
-    ...(cloud ? { cloud } : {}),
+    directory: kind === "directory" ? directoryOptions.safeParse(options).data : undefined,
+    cloud: kind === "cloud" ? cloudOptions.safeParse(options).data : undefined,
+    list: kind === "list" ? listOptions.safeParse(options).data : undefined,
     ...(kind === "scim" ? context.pushedSources?.describe(context, source) : {}),
-    ...(list ? { list } : {}),
-    ...(run ? { run: buildRunView(context, run, language) } : {}),
-  };
+    run: run && buildRunView(context, run, language),
+  });
 }
 
 function buildRunView(

@@ -32,10 +32,7 @@ export function measureRuleChange(
     : undefined;
 }
 
-export const toRuleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({
-  amount,
-  people,
-});
+export const toRuleView = (rule: ApprovalRule) => ({ amount: 0, people: 0, ...rule });
 
 const judgeOf = ({ judge = "", judgeUser }: LargeAct): Actor =>
   signerOf({ by: judge, ...defined({ byUser: judgeUser }) });

@@ -1,7 +1,9 @@
 // The API handlers of the integrations feature.
+
 import { defined } from "#domain/defined.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import type { Webhook } from "#domain/reports/webhook.ts";
+import { completeView } from "#http/complete-view.ts";
 import type { Handlers } from "#http/handler.ts";
 import { stripUrlCredentials } from "#runtime/logs/log.ts";
 import type { Language } from "#words/index.ts";
@@ -84,14 +86,15 @@ export const handlers: Handlers<typeof routes, IntegrationsContext> = {
 const toWebhookView = (
   { id, url, topics, createdAt, failure, last = [] }: Webhook,
   language: Language,
-): WebhookView => ({
-  id,
-  url: stripUrlCredentials(url),
-  topics: [...topics],
-  createdAt,
-  ...defined({ failure: failure && explainAnswer(failure, language) }),
-  last: last.map(({ row: _row, ...delivery }) => delivery),
-});
+): WebhookView =>
+  completeView({
+    id,
+    topics,
+    createdAt,
+    url: stripUrlCredentials(url),
+    failure: failure && explainAnswer(failure, language),
+    last,
+  });
 
 const explainAnswer = <T extends WebhookAnswer>({ told, ...answer }: T, language: Language) => ({
   ...answer,

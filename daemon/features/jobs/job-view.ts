@@ -27,6 +27,7 @@ import { isRefusal, refuse } from "#domain/refusal.ts";
 import type { Savings } from "#domain/reports/saving.ts";
 import { sumBy } from "#domain/sum.ts";
 import { withCurrentPayer } from "#features/credit/index.ts";
+import { completeView } from "#http/complete-view.ts";
 import { byNameOf, nameAuthor, userIdOf, userNameOf } from "#http/person-names.ts";
 import type { EndedJob } from "#state/release/job-index.ts";
 import { type Language, say } from "#words/index.ts";
@@ -329,9 +330,4 @@ export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"
 }
 
 /** An extra field of jobs as the API shows it. */
-export const toJobFieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
-  name,
-  title,
-  required,
-  ...defined({ choices: choices && [...choices] }),
-});
+export const toJobFieldView = (field: JobField): JobFieldView => completeView({ required: false, ...field });

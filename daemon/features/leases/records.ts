@@ -47,7 +47,7 @@ const invoice = {
   refund: { audit: "money", label: "lease.invoice.refund" },
 } as const satisfies FieldTable<Invoice>;
 
-const leaseFields = {
+export const leaseFields = {
   printer: "internal",
   lessor: { audit: "text", label: "lease.lessor" },
   reference: { audit: "text", label: "lease.reference" },

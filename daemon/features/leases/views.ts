@@ -1,4 +1,5 @@
 // Presents leases for the API and for the home page.
+
 import { hash } from "node:crypto";
 import type { Core } from "#core.ts";
 import { dateAt, daysBetween } from "#domain/calendar.ts";
@@ -6,6 +7,7 @@ import { defined } from "#domain/defined.ts";
 import { pricesAt } from "#domain/jobs/charges/price.ts";
 import { sumBy } from "#domain/sum.ts";
 import { hourMs } from "#domain/time-units.ts";
+import { completeView } from "#http/complete-view.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import { computeFigures } from "./figures.ts";
 import { summarizeAccount } from "./invoices.ts";
@@ -45,24 +47,21 @@ export async function buildLeaseView(
     "sha256",
     JSON.stringify([printer, terms, earlierPrices, pool, invoices, context.scope?.reach]),
   );
-  return {
+  return completeView({
     ...describeEnd(context, found),
     version,
-    terms: {
-      ...terms,
-      ...defined({ earlierPrices: earlierPrices && [...earlierPrices], pool: pool && [...pool] }),
-    },
+    terms: { ...terms, ...defined({ earlierPrices, pool }) },
     ...(pool && { machines: found.machines.map(({ name, device }) => device?.title ?? name) }),
     kinds:
       found.machines.every(({ device }) => device?.mayPrintColor === false) && terms.colorPerThousand === 0
         ? ["black"]
-        : [...clickKinds],
-    ...defined({ prices: findPagePrices(context, found) }),
+        : clickKinds,
+    prices: findPagePrices(context, found),
     ...(await context.leaseFigures.get(context.clock, key, maxAgeMs, async () => ({
       ...(await computeFigures(context, found)),
       ...(await summarizeAccount(context, found)),
     }))),
-  };
+  });
 }
 
 function findPagePrices({ accounting, clock }: Core, { device }: LeaseOfDevice): LeaseView["prices"] {

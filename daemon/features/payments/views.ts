@@ -1,5 +1,6 @@
 // Converts payment contracts, providers, payments, and the payment problems that await an administrator, to
 // the form that the API returns.
+
 import type { Core } from "#core.ts";
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
@@ -7,6 +8,7 @@ import { paymentCreditCommandId, rowId } from "#domain/ids.ts";
 import type { Payment, PaymentContract } from "#domain/money/payment.ts";
 import type { PaymentFinding } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
+import { completeView } from "#http/complete-view.ts";
 import { userIdOf, userNameOf } from "#http/person-names.ts";
 import type { HandlerAnswer } from "#http/route.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
@@ -25,25 +27,17 @@ export function toContractView(
   origin: string | undefined,
   language: Language,
 ): PaymentContractView {
-  const { name, offered = false, version = 1, fields, amounts, ...rest } = contract;
+  const { name, offered = false, version = 1 } = contract;
   const failure = context.payments.failure(name);
-  const problem = explainConnectionLine(language, failure) ?? failure;
-  return {
-    ...rest,
-    name,
+  return completeView({
+    ...contract,
     offered,
     version,
-    fields: { ...fields },
-    amounts: [...amounts],
     secrets: Object.keys(context.accounting.query({ name: "payment-secrets", contract: name })),
-    ...(origin === undefined
-      ? {}
-      : {
-          notification: `${origin}/payments/${name}/notification`,
-          back: `${origin}/payments/${name}/return`,
-        }),
-    ...defined({ problem }),
-  };
+    notification: origin && `${origin}/payments/${name}/notification`,
+    back: origin && `${origin}/payments/${name}/return`,
+    problem: explainConnectionLine(language, failure) ?? failure,
+  });
 }
 
 export const toProviderView = (

@@ -1,8 +1,9 @@
 // Builds the API's views of sites, groups, departments and activities.
+
 import type { Core } from "#core.ts";
-import { defined } from "#domain/defined.ts";
 import { includesGroup } from "#domain/people/group-nesting.ts";
 import type { UnitView as UnitWithMembers } from "#domain/people/organisational-unit.ts";
+import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { listLinkedGroups } from "./nested-groups.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
@@ -27,31 +28,7 @@ export function buildUnitDetails(core: Core, found: UnitWithMembers): UnitDetail
 }
 
 export function toUnitView({ accounting }: Core, { unit, members }: UnitWithMembers): UnitView {
-  const {
-    kind,
-    name,
-    title,
-    comment,
-    source,
-    zone,
-    boxes,
-    parents,
-    department,
-    audience,
-    closed = false,
-    version = 0,
-  } = unit;
-  const manager =
-    unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });
-  return {
-    kind,
-    name,
-    closed,
-    members,
-    version,
-    ...defined({ title, comment }),
-    ...(manager ? { manager: { login: manager.login, name: manager.name } } : {}),
-    ...defined({ source, zone, parents: parents && [...parents], department, audience }),
-    ...(boxes === undefined ? {} : { boxes: [...boxes] }),
-  };
+  const head = unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });
+  const manager = head && { login: head.login, name: head.name };
+  return completeView({ closed: false, version: 0, ...unit, members, manager });
 }

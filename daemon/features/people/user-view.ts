@@ -7,73 +7,87 @@ import { subtractGroups } from "#domain/people/group-nesting.ts";
 import { isActivityUnasked } from "#domain/people/organisational-unit.ts";
 import { personFieldNames, pickFields } from "#domain/people/person-fields.ts";
 import { hasWorkingCode } from "#domain/people/slip.ts";
-import type { PersonSource, RoleScope, User } from "#domain/people/user.ts";
+import type { PersonSource, User } from "#domain/people/user.ts";
 import { buildCreditBreakdown } from "#features/credit/index.ts";
 import { isShutOutByRole } from "#features/sign-in/index.ts";
+import { completeView } from "#http/complete-view.ts";
 import type { UserView } from "./routes/users.ts";
 import type { PeopleContext } from "./service.ts";
 
-const toScopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
-  ...(sites ? { sites: [...sites] } : {}),
-  ...(departments ? { departments: [...departments] } : {}),
-});
-
-/** Returns the optional fields that the user has, other than those in the table of profile fields. */
-function optionalFieldsView(context: PeopleContext, user: User, stored: User): Partial<UserView> {
+/** Builds the API's view of a user, with their credit. For secrets it shows only whether they are set. */
+export function buildUserView(
+  context: PeopleContext,
+  user: User,
+): Omit<UserView, "hasMoreRights" | "refusal" | "standing"> {
   const { accounting } = context;
-  const { logins, kind, endsAt, leavingSince, sources } = user;
+  const {
+    id,
+    login,
+    logins,
+    name,
+    limited,
+    release,
+    scope,
+    optionalActivities,
+    endsAt,
+    leavingSince,
+    closed,
+  } = user;
+  const userCredit = accounting.query({ name: "user-credit", user: id });
+  // The outcome of a command does not yet show that it ended a slip, or unlinked the user from a sign-in service.
+  const stored = accounting.query({ name: "user", id }) ?? user;
   const sourceOf = ({ name, fields }: PersonSource) => {
     const source = accounting.query({ name: "source", source: name });
-    return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
+    return source ? [{ name, title: source.title ?? name, fields }] : [];
   };
   const inheritedGroups = subtractGroups(accounting.query({ name: "groups-of", member: user }), user.groups);
-  const untrusted = [...accounting.query({ name: "untrusted-credentials", user: user.id })];
+  const untrusted = [...accounting.query({ name: "untrusted-credentials", user: id })];
   const signInServices = Object.keys(stored.subjects ?? {});
-  return {
+  const {
+    titlesHidden = false,
+    moreTime = false,
+    roles = [],
+    groups = [],
+    overdraft = 0,
+    version = 1,
+  } = user;
+  return completeView({
+    ...pickFields(user, personFieldNames),
+    id,
+    login,
+    logins,
+    name,
+    limited,
+    release,
+    scope,
+    optionalActivities,
+    endsAt,
+    leavingSince,
+    closed,
+    titlesHidden,
+    moreTime,
+    roles,
+    groups,
+    overdraft,
+    version,
     ...(inheritedGroups.length === 0 ? {} : { inheritedGroups }),
     ...(untrusted.length === 0 ? {} : { untrusted }),
-    ...(isShutOutByRole(context, stored) ? { roleNeedsPassword: true as const } : {}),
     ...(signInServices.length === 0 ? {} : { signInServices }),
-    ...(logins === undefined ? {} : { logins: [...logins] }),
-    ...(kind === "guest" ? { guest: true as const } : {}),
-    ...defined({ endsAt, leavingSince, slipEndsAt: stored.slip?.endsAt }),
-    ...(sources === undefined ? {} : { sources: sources.flatMap(sourceOf) }),
-  };
-}
-
-/** Builds the API's view of a user, with their credit. For secrets it shows only whether they are set. */
-export function buildUserView(context: PeopleContext, user: User): UserView {
-  const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
-  // The outcome of a command does not yet show that it ended a slip, or unlinked the user from a sign-in service.
-  const stored = context.accounting.query({ name: "user", id: user.id }) ?? user;
-  return {
-    id: user.id,
-    login: user.login,
-    name: user.name,
-    limited: user.limited,
-    release: user.release,
-    titlesHidden: user.titlesHidden ?? false,
-    moreTime: user.moreTime ?? false,
-    roles: [...(user.roles ?? [])],
-    ...pickFields(user, personFieldNames),
-    groups: [...(user.groups ?? [])],
-    ...(user.scope === undefined ? {} : { scope: toScopeView(user.scope) }),
-    ...optionalFieldsView(context, user, stored),
-    ...(isActivityUnasked(user) ? { activityUnasked: true } : {}),
-    ...(user.optionalActivities ? { optionalActivities: [...user.optionalActivities] } : {}),
+    roleNeedsPassword: isShutOutByRole(context, stored) || undefined,
+    guest: user.kind === "guest" || undefined,
+    slipEndsAt: stored.slip?.endsAt,
+    sources: user.sources?.flatMap(sourceOf),
+    activityUnasked: isActivityUnasked(user) || undefined,
     cards: user.cards.length,
-    code: hasWorkingCode(stored, context.accounting.query({ name: "slip-code-cutoff" })),
+    code: hasWorkingCode(stored, accounting.query({ name: "slip-code-cutoff" })),
     pin: user.pin !== undefined,
     password: user.password !== undefined,
-    ...(context.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
-    closed: user.closed,
-    version: user.version ?? 1,
+    secondFactor: context.secondFactors.isOn(id) || undefined,
     balance: userCredit?.balance ?? 0,
     reserved: userCredit?.reserved ?? 0,
     spendable: userCredit?.spendable ?? 0,
     ...buildCreditBreakdown(userCredit),
-    overdraft: user.overdraft ?? 0,
-  };
+  });
 }
 
 /** Builds the views of some users, each with whether they can print now. */

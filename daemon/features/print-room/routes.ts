@@ -19,6 +19,7 @@ const roomView = z
     version,
   } satisfies ShapeOf<PrintRoom>)
   .meta({ id: "PrintRoom" });
+export type PrintRoomView = z.output<typeof roomView>;
 
 const orderFields = {
   copies: z.int().min(1).max(9_999),

@@ -17,17 +17,13 @@ import { toPurseField } from "#domain/limits/purse.ts";
 import { sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { type JobsService, printersForJob } from "#features/jobs/index.ts";
+import { completeView } from "#http/complete-view.ts";
 import { type Language, say } from "#words/index.ts";
 import { whereToPaySentence } from "#words/printing/release-steps.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import type { MyOrderView, OrderView } from "./routes.ts";
+import type { MyOrderView, OrderView, PrintRoomView } from "./routes.ts";
 
-export const toRoomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
-  open,
-  version,
-  papers: [...papers],
-  bindings: [...bindings],
-});
+export const toRoomView = (room = noPrintRoom): PrintRoomView => completeView({ version: 0, ...room });
 
 export const toMyOrderView = ({
   user: _user,

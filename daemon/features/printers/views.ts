@@ -11,18 +11,18 @@ import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Printer, Queue, SnmpReader } from "#domain/printers/printing.ts";
 import { findWayRound } from "#domain/printers/ways-round.ts";
 import type { ZoneFinding } from "#features/network/index.ts";
+import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { dayAt } from "#runtime/days.ts";
 import { type Addresses, printAddress } from "#runtime/network/addresses.ts";
-import { type PlainSetting, pickPlainSettings } from "#state/fields/printer-settings.ts";
+import { pickPlainSettings } from "#state/fields/printer-settings.ts";
 import { fill, type Language } from "#words/index.ts";
 import { nameModel } from "#words/printing/printer-model.ts";
 import { calibrationFailureSentence } from "#words/printing/ways-round.ts";
 import { describeHabits } from "./habit-sentences.ts";
 import { listCurrentAlerts } from "./printer-alerts.ts";
-import type { QueueDriverView } from "./routes/drivers.ts";
 import type { PriceView } from "./routes/prices.ts";
-import type { ApiSetting, PrinterView } from "./routes/printers.ts";
+import type { PrinterView } from "./routes/printers.ts";
 import type { QueueView } from "./routes/queues.ts";
 import type { PrintersContext } from "./service.ts";
 
@@ -41,19 +41,6 @@ function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes"
 
 const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
 
-/** Shows the optional settings, without their secrets. */
-function buildSettingsView(printer: Printer): Partial<PrinterView> {
-  const { groups, open, snmp, accounting, login } = printer;
-  const values = {
-    groups: groups && [...groups],
-    hours: open?.hours.map(({ days, ...hours }) => ({ ...hours, ...(days ? { days: [...days] } : {}) })),
-    snmp: snmp && omitSnmpKeys(snmp),
-    accounting: accounting && { make: accounting.make, ...defined({ payers: accounting.payers }) },
-    login: login && { user: login.user },
-  } satisfies Record<Exclude<ApiSetting, PlainSetting>, unknown>;
-  return { ...pickPlainSettings(printer), ...defined(values) };
-}
-
 function buildCalibrationView({ calibration }: Printer, language: Language): PrinterView["calibration"] {
   if (!calibration) return undefined;
   const { at, failure: reason, printed } = calibration;
@@ -70,42 +57,54 @@ export function buildPrinterView(
   printer: Printer,
   language: Language = context.config.language,
 ): PrinterView {
-  const { capabilities, evidence, countsNothing, identity, formerModel } = printer;
+  const {
+    groups,
+    open,
+    snmp,
+    accounting,
+    login,
+    capabilities,
+    evidence,
+    countsNothing,
+    identity,
+    formerModel,
+  } = printer;
   const condition = context.printers.condition(printer.name);
   const alerts = listCurrentAlerts(context, printer.name);
   const habits = describeHabits(language, printer, context.printers.habitsOf(printer.name));
-  return {
+  return completeView({
     name: printer.name,
     uri: printer.uri,
     price: printer.price,
-    ...buildSettingsView(printer),
+    ...pickPlainSettings(printer),
+    groups,
+    hours: open?.hours,
+    snmp: snmp && omitSnmpKeys(snmp),
+    accounting: accounting && { make: accounting.make, ...defined({ payers: accounting.payers }) },
+    login: login && { user: login.user },
     version: printer.version ?? 1,
-    ...defined({ serial: identity?.serial ?? identity?.snmpSerial, uuid: identity?.uuid, formerModel }),
-    ...(capabilities
-      ? {
-          ...(capabilities.makeModel === ""
-            ? {}
-            : { makeModel: nameModel(language, capabilities.makeModel) }),
-          formats: [...capabilities.formats],
-          color: capabilities.color,
-          ...defined({ colorUnknown: capabilities.colorUnknown }),
-          duplex: capabilities.duplex,
-          ...printerOptionsView(capabilities),
-          ...(capabilities.passesOn ? { passesOn: true } : {}),
-          ...(capabilities.askedAt === 0 ? {} : { askedAt: capabilities.askedAt }),
-        }
-      : {}),
-    ...(evidence ? { evidence } : {}),
-    ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
-    ...(countsNothing ? { countsNothing } : {}),
-    ...defined({ calibration: buildCalibrationView(printer, language) }),
+    serial: identity?.serial ?? identity?.snmpSerial,
+    uuid: identity?.uuid,
+    formerModel,
+    makeModel: capabilities?.makeModel ? nameModel(language, capabilities.makeModel) : undefined,
+    formats: capabilities?.formats,
+    color: capabilities?.color,
+    colorUnknown: capabilities?.colorUnknown,
+    duplex: capabilities?.duplex,
+    ...(capabilities && printerOptionsView(capabilities)),
+    passesOn: capabilities?.passesOn || undefined,
+    askedAt: capabilities?.askedAt || undefined,
+    evidence,
+    singleCopies: trustedCapabilities(printer)?.singleCopies || undefined,
+    countsNothing: countsNothing || undefined,
+    calibration: buildCalibrationView(printer, language),
     ...(habits.length > 0 ? { habits } : {}),
     state: condition.state,
     reasons: [...condition.reasons, ...(condition.snmp ? [condition.snmp] : [])],
-    supplies: (condition.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
-    ...(condition.paperLevels ? { paperLevels: [...condition.paperLevels] } : {}),
+    supplies: condition.supplies ?? [],
+    paperLevels: condition.paperLevels,
     ...(alerts.length > 0 ? { alerts } : {}),
-  };
+  });
 }
 
 export function buildPriceView(core: Core, profile: PriceProfile): PriceView {
@@ -113,80 +112,53 @@ export function buildPriceView(core: Core, profile: PriceProfile): PriceView {
   const now = clock.now();
   const { name, version = 1, ...prices } = pricesAt(profile, now);
   const { next } = profile;
-  const upcoming =
-    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...toPriceFields(next) } } : {};
-  return {
+  return completeView({
     name,
     version,
     ...toPriceFields(prices),
-    ...upcoming,
+    next: next && next.from > now ? { day: dayAt(next.from, zone), ...toPriceFields(next) } : undefined,
     ...markIfShared(core, { kind: "price", name }),
-  };
+  });
 }
 
-const toPriceFields = ({
-  mono,
-  color,
-  sizes,
-  tariff,
-  largeFormat,
-  duplex = 1000,
-  sheet = zero,
-  finishing = zero,
-  finishes = {},
-  paperTypes = {},
-  copier = {},
-  groups = {},
-  vat = 0,
-}: Prices): Omit<PriceView, "name" | "version" | "next"> => ({
-  mono,
-  color,
-  sizes: { ...sizes },
-  ...defined({ tariff, largeFormat }),
-  duplex,
-  sheet,
-  finishing,
-  finishes: { ...finishes },
-  paperTypes: { ...paperTypes },
-  copier: { ...copier },
-  groups: { ...groups },
-  vat,
+const toPriceFields = (prices: Prices) => ({
+  duplex: 1000,
+  sheet: zero,
+  finishing: zero,
+  finishes: {},
+  paperTypes: {},
+  copier: {},
+  groups: {},
+  vat: 0,
+  ...prices,
 });
 
-/**
- * Builds the fields of a queue's API view that say whether files from a manufacturer's driver are sent to the
- * printer unconverted.
- */
-function buildPassThroughView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
-  if (!driver) return raw ? { raw } : {};
-  return {
-    driver: {
-      ...driver,
-      printers: driver.printers.map(({ name }) => name).filter((name) => printers.includes(name)),
-    },
-  };
-}
-
 export function buildQueueView(core: Core, queue: Queue, { ipp, ipps }: Addresses): QueueView {
-  return {
-    name: queue.name,
-    mode: queue.mode,
+  const { driver, raw, printers } = queue;
+  return completeView({
+    ...queue,
     printers: queue.printers.filter((name) => core.scope?.includesPrinter(name) ?? true),
     ...markIfShared(core, { kind: "queue", name: queue.name }),
-    ...(queue.title ? { title: queue.title } : {}),
-    trustedComputers: [...(queue.trustedComputers ?? [])],
+    title: queue.title || undefined,
+    trustedComputers: queue.trustedComputers ?? [],
     release: queue.release ?? "manual",
     least: queue.leastStrength,
-    tell: queue.tell,
     closed: queue.closed ?? false,
     paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
-    ...buildPassThroughView(queue),
+    driver: driver
+      ? {
+          ...driver,
+          printers: driver.printers.map(({ name }) => name).filter((name) => printers.includes(name)),
+        }
+      : undefined,
+    // Only a queue without a driver passes files on unconverted.
+    raw: (!driver && raw) || undefined,
     default: core.accounting.query({ name: "default-queue" })?.name === queue.name,
     defaults: queue.defaults ?? {},
     uri: printAddress(ipp, queue.name),
-    ...(ipps === undefined ? {} : { secureUri: printAddress(ipps, queue.name) }),
+    secureUri: ipps && printAddress(ipps, queue.name),
     version: queue.version ?? 1,
-  };
+  });
 }
 
 export function zoneFindingView(

@@ -1,9 +1,9 @@
 // The API handlers of the reports feature.
 
 import { identityOf } from "#domain/access/actor.ts";
-import { defined } from "#domain/defined.ts";
 import { isRefusal, notFound } from "#domain/refusal.ts";
 import type { ReportMail } from "#domain/reports/report-mail.ts";
+import { completeView } from "#http/complete-view.ts";
 import { withCurrentOrFormerUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
 import { zoneOfReport } from "#http/report-period.ts";
@@ -153,23 +153,5 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
     withCurrentOrFormerUser(context, params.login, (user) => readTimeline(context, user, query, language)),
 };
 
-const toReportMailView = ({
-  id,
-  report,
-  span,
-  as,
-  to,
-  roles: roleRecipients = [],
-  heads = false,
-  sent,
-  printer,
-}: ReportMail): ReportMailView => ({
-  id,
-  report,
-  span,
-  as,
-  to: [...to, ...roleRecipients],
-  heads,
-  sent,
-  ...defined({ printer }),
-});
+const toReportMailView = ({ to, roles = [], heads = false, ...mail }: ReportMail): ReportMailView =>
+  completeView({ ...mail, to: [...to, ...roles], heads });

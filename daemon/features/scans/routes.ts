@@ -6,7 +6,7 @@ import { cutReasons, type Scanning, scanProblems, scanSizes, scanTargets } from 
 import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
-import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   done,
   email,
@@ -64,7 +64,7 @@ const scanningView = z
       .exactOptional()
       .describe("The address at which scanners reach this box by FTP. Absent if FTP is not configured."),
     version,
-  } satisfies ShapeWith<keyof Scanning>)
+  })
   .meta({ id: "Scanning" });
 export type ScanningView = z.output<typeof scanningView>;
 

@@ -4,6 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { ScanId, UserId } from "#domain/ids.ts";
 import { hiddenTitle } from "#domain/jobs/hidden-title.ts";
 import type { Scanner, Scanning } from "#domain/jobs/scans/scan.ts";
+import { completeView } from "#http/complete-view.ts";
 import type { ScannerView, ScanningView, ScanView } from "./routes.ts";
 import type { Scan } from "./scan-store.ts";
 import { listScanners } from "./scanners.ts";
@@ -41,47 +42,28 @@ export function describeDoubt(
 export const isScanVisible = (context: ScansContext, id: ScanId): boolean =>
   listVisibleScans(context).some(({ scan }) => scan.id === id);
 
-export const toScannerView = ({ ftpHash, ...scanner }: Scanner): ScannerView => ({
-  ...scanner,
-  ftp: ftpHash !== undefined,
-});
+export const toScannerView = ({ ftpHash, ...scanner }: Scanner): ScannerView =>
+  completeView({ ...scanner, ftp: ftpHash !== undefined });
 
-export function buildScanningView(
-  { scans }: ScansContext,
-  {
-    scanners,
-    to,
-    groups = {},
-    folder,
-    mailBytes,
-    version = 0,
-    searchable = false,
-    cloudServers = [],
-    recipients = [],
-  }: Scanning,
-): ScanningView {
-  return {
+export function buildScanningView({ scans }: ScansContext, scanning: Scanning): ScanningView {
+  const { scanners, folder, groups = {}, searchable = false, cloudServers = [], recipients = [] } = scanning;
+  return completeView({
+    version: 0,
+    ...scanning,
     scanners: scanners.map(toScannerView),
-    to,
     groups,
-    mailBytes,
-    version,
     searchable,
     canRecognize: scans.canRecognize,
-    cloudServers: [...cloudServers],
-    recipients: [...recipients],
-    ...(folder
-      ? {
-          folder: {
-            path: folder.path,
-            ...(folder.servers ? { servers: [...folder.servers] } : {}),
-            user: folder.user,
-            password: folder.secret !== undefined,
-          },
-        }
-      : {}),
-    ...defined({ ftp: scans.ftpAddress() }),
-  };
+    cloudServers,
+    recipients,
+    folder: folder && {
+      path: folder.path,
+      ...defined({ servers: folder.servers }),
+      user: folder.user,
+      password: folder.secret !== undefined,
+    },
+    ftp: scans.ftpAddress(),
+  });
 }
 
 export function toScanView({

@@ -1,29 +1,15 @@
 // Shows the place's calendar, and prepares a change of it.
+
 import type { Core } from "#core.ts";
 import type { CalendarChange, CalendarRequest } from "#domain/boxes/place-calendar.ts";
-import { defined } from "#domain/defined.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import { notFound, type Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
+import { completeView } from "#http/complete-view.ts";
 import type { CalendarView } from "./routes/calendar.ts";
 
-export function buildCalendarView({ accounting }: Core): CalendarView {
-  const {
-    yearStarts,
-    terms,
-    closures,
-    holidays = "none",
-    hours = [],
-    fixedStarts,
-  } = accounting.query({ name: "calendar" });
-  return {
-    yearStarts,
-    terms,
-    holidays,
-    hours: hours.map(({ days, ...rest }) => ({ ...rest, ...defined({ days: days && [...days] }) })),
-    ...defined({ closures, fixedStarts }),
-  };
-}
+export const buildCalendarView = ({ accounting }: Core): CalendarView =>
+  completeView({ holidays: "none", hours: [], ...accounting.query({ name: "calendar" }) });
 
 /** Refuses a site or a group that nobody knows, because a typing mistake would lock people out. */
 export function toCalendarRequest(

@@ -1,10 +1,12 @@
 // Shows and changes the establishment, together with the settings that follow from its description.
+
 import { type Actor, signatureOf } from "#domain/access/actor.ts";
 import { kindOf, vocabularyOf } from "#domain/boxes/establishment.ts";
 import { isWalkIn, placePresets } from "#domain/boxes/place-kind.ts";
 import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { changeSettings } from "#http/change-settings.ts";
+import { completeView } from "#http/complete-view.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
 import { listOfferedLanguages } from "#words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
@@ -14,22 +16,18 @@ import type { SettingsContext } from "./service.ts";
 
 export function buildEstablishmentView(context: SettingsContext): EstablishmentView {
   const place = context.accounting.query({ name: "establishment" }) ?? { version: 0 };
-  const { name, subtitle, logo, tabs = [], region, paper, chargesNothing, version } = place;
-  const picture = logo && {
-    url: `/api/v1/establishment/logo?hash=${logo.hash}`,
-    width: logo.width,
-    height: logo.height,
-  };
-  return {
-    ...defined({ name, subtitle, logo: picture, streetAddress: place.streetAddress || undefined }),
-    ...defined({ publicAddress: context.accounting.query({ name: "public-address" }) }),
+  const { logo, tabs = [] } = place;
+  return completeView({
+    ...place,
+    logo: logo && { ...logo, url: `/api/v1/establishment/logo?hash=${logo.hash}` },
+    streetAddress: place.streetAddress || undefined,
+    publicAddress: context.accounting.query({ name: "public-address" }),
     kind: kindOf(place),
     vocabulary: vocabularyOf(place),
-    ...defined({ tabs: place.kind && [...tabs], languages: listOfferedLanguages(context) }),
-    ...defined({ region, paper, chargesNothing }),
+    tabs: place.kind && tabs,
+    languages: listOfferedLanguages(context),
     ...buildCalendarView(context),
-    version,
-  };
+  });
 }
 
 export async function changeEstablishment(

@@ -7,6 +7,7 @@ import type { User } from "#domain/people/user.ts";
 import { mailedAddressPrefix } from "#domain/people/visit.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { publicOrigin } from "#features/network/index.ts";
+import { completeView } from "#http/complete-view.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
 import type { Language } from "#words/index.ts";
@@ -216,20 +217,12 @@ function toServiceView(
   stored: IdentityProvider,
   language: Language,
 ): SignInServiceView {
-  const {
-    secret: _secret,
-    operators,
-    fence,
-    otherDomains,
-    signOutAnswer: _answer,
-    version = 1,
-    ...provider
-  } = stored;
+  const { operators, fence, version = 1, ...provider } = stored;
   const origin = publicOrigin(context);
   const problem = provider.offered && context.providers.health.findProblem(stored);
-  return {
+  return completeView({
     ...provider,
-    ...defined({ fenced: fence && fence === "on", otherDomains: otherDomains?.slice() }),
+    fenced: fence && fence === "on",
     ...(provider.kind === "saml" ? { signsRequests: provider.signsRequests ?? false } : {}),
     addsPeople: provider.addsPeople ?? false,
     offered: provider.offered ?? false,
@@ -238,5 +231,5 @@ function toServiceView(
     version,
     ...(origin === undefined ? {} : { register: serviceProviderUrls(origin, provider.name) }),
     ...(problem ? { problem: describeAdvice(language, problem) } : {}),
-  };
+  });
 }

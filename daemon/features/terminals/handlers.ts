@@ -1,10 +1,13 @@
 // The API handlers of the terminals feature.
+
 import type { Core } from "#core.ts";
+import { defined } from "#domain/defined.ts";
 import { toCents } from "#domain/money/money.ts";
 import type { ReaderProfile } from "#domain/printers/reader-profile.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { boxOrigin } from "#features/network/index.ts";
 import { creditSize } from "#http/approvals/request-size.ts";
+import { completeView } from "#http/complete-view.ts";
 import { refuseFields } from "#http/error-responses.ts";
 import type { Call, Handlers } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
@@ -249,13 +252,13 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   }),
 
   "PUT /api/v1/terminals/{terminal}": async (context, { params, body, by, language }) => {
-    const terminal = { name: params.terminal, printers: body.printers };
-    const expectedVersion = body.version === undefined ? {} : { version: body.version };
+    const { version, ...settings } = body;
+    const terminal = { name: params.terminal, ...settings };
     const outcome = await context.accounting.execute({
       name: "set-terminal",
       by,
       terminal,
-      ...expectedVersion,
+      ...defined({ version }),
     });
     return isRefusal(outcome) ? outcome : buildTerminalView(context, outcome, language);
   },
@@ -287,11 +290,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     buildScreenView(context, params.terminal, language),
 };
 
-const toReaderProfileView = ({ name, form }: ReaderProfile, language: Language): ReaderProfileView => ({
-  name,
-  form: { ...form },
-  sentence: cardFormText(language, form),
-});
+const toReaderProfileView = (profile: ReaderProfile, language: Language): ReaderProfileView =>
+  completeView({ ...profile, sentence: cardFormText(language, profile.form) });
 
 const requireSimulation = (context: TerminalsContext): Simulation | Refusal =>
   context.simulation ??

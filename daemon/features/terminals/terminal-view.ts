@@ -4,6 +4,7 @@ import { defined } from "#domain/defined.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import type { Terminal } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
+import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import type { Language } from "#words/index.ts";
 import { describeDeviceFault } from "./device-finding.ts";
@@ -15,16 +16,17 @@ import type { TerminalsContext } from "./service.ts";
 
 export const buildTerminalView = (
   context: TerminalsContext,
-  { name, printers, version = 1 }: Terminal,
+  { name, version = 1, ...terminal }: Terminal,
   language: Language,
-): TerminalView => ({
-  name,
-  printers: [...printers],
-  version,
-  ...markIfShared(context, { kind: "terminal", name }),
-  screens: context.accounting.query({ name: "screens", terminal: name }).length,
-  devices: listDeviceViews(context, name, language),
-});
+): TerminalView =>
+  completeView({
+    name,
+    ...terminal,
+    version,
+    ...markIfShared(context, { kind: "terminal", name }),
+    screens: context.accounting.query({ name: "screens", terminal: name }).length,
+    devices: listDeviceViews(context, name, language),
+  });
 
 /** Lists the devices that a terminal has at this box. */
 export const listDeviceViews = (

@@ -7,7 +7,7 @@ import { closingSpans, payForms, tillActs } from "#domain/money/till.ts";
 import type { Vat } from "#domain/money/vat.ts";
 import { visitBill } from "#features/people/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   amount,
   byName,
@@ -22,7 +22,6 @@ import {
   usableAmount,
   version,
 } from "#http/schemas/shapes.ts";
-import type { tillFields } from "#state/fields/money.ts";
 
 export const tillName = z
   .string()
@@ -107,7 +106,7 @@ const tillView = z
     ever: z.object(totals).describe("Totals since the till was set up."),
     receipts: z.array(receiptLine).describe("The till's recent receipts, newest first."),
     version,
-  } satisfies ShapeWithEdited<typeof tillFields, "within">)
+  })
   .meta({ id: "Till" });
 export type TillView = z.output<typeof tillView>;
 
@@ -258,7 +257,7 @@ export const routes = defineRoutes("books", {
         ),
       here: z.literal(true).exactOptional().describe("Moves the till to the box that receives this request."),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof tillFields, "box" | "within">),
+    }),
     answer: tillView,
   },
   "DELETE /api/v1/tills/{till}": {

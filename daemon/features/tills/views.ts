@@ -13,6 +13,7 @@ import {
   type TillState,
 } from "#domain/money/till.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { completeView } from "#http/complete-view.ts";
 import { markIfShared } from "#http/operator-scope.ts";
 import { findAuthor } from "#http/person-names.ts";
 import { say } from "#words/index.ts";
@@ -40,35 +41,30 @@ export function buildTillView(
   const { open, held, totals, recent } = state;
   const box = accounting.query({ name: "box", id: till.box });
   const cashier = open && findAuthor(core, signerOf(open), open.at);
-  return {
-    name: till.name,
+  return completeView({
+    ...till,
     title: till.title || till.name,
     ...markIfShared(core, { kind: "till", name: till.name }),
     here: till.box === core.box,
     box: box?.name ?? "",
-    ...(box?.removed ? { boxRemoved: true as const } : {}),
-    ...(open
-      ? {
-          open: {
-            by: cashier?.login ?? open.by,
-            name: cashier?.name ?? open.by,
-            at: open.at,
-            float: open.float,
-            ...open.totals,
-          },
-        }
-      : {}),
+    boxRemoved: box?.removed ? true : undefined,
+    open: open && {
+      by: cashier?.login ?? open.by,
+      name: cashier?.name ?? open.by,
+      at: open.at,
+      float: open.float,
+      ...open.totals,
+    },
     held,
     beyond: excessCashOf(till, state),
     mostHeld: till.mostHeld ?? 0,
-    mostADay: till.mostADay,
     paysOut: till.paysOut ?? false,
     automatic: till.automatic ?? false,
-    unclaimed: [...(state.unclaimed ?? [])],
+    unclaimed: state.unclaimed ?? [],
     ever: totals,
     receipts: recent.map((receipt) => buildReceiptLine(core, receipt, open?.first)),
     version: till.version ?? 0,
-  };
+  });
 }
 
 export function buildReceiptLine(

@@ -1,4 +1,5 @@
 // Saves the terms of budgets, allocates money to them, and shows them as the API does.
+
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
@@ -9,6 +10,7 @@ import type { Money } from "#domain/money/money.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
+import { completeView } from "#http/complete-view.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
@@ -18,26 +20,22 @@ import { budgetFields } from "#state/fields/limits.ts";
 import { say } from "#words/index.ts";
 import type { BudgetView, budgetRoutes, UnbudgetedView } from "./routes/budgets.ts";
 
-/** Every term is passed on. The answer keeps those that its schema names. */
-export function toBudgetView({ accounting }: Core, standing: BudgetStanding): BudgetView {
+export function toBudgetView({ accounting }: Core, standing: BudgetStanding): Omit<BudgetView, "outlook"> {
   const { budget, manager, nextRefill, ...figures } = standing;
-  const { owner, pays = false, groups, unlimited = false, refill, version = 0, ...terms } = budget;
+  const { owner, pays = false, unlimited = false, refill, version = 0 } = budget;
   const head = manager && accounting.query({ name: "user", id: manager });
-  return {
+  return completeView({
     ...owner,
-    ...terms,
+    ...budget,
     ...figures,
     purse: toBudgetName(owner),
     pays,
     unlimited,
     version,
-    ...defined({
-      groups: groups && [...groups],
-      manager: head?.login,
-      managerName: head?.name,
-      refill: refill && { ...refill, ...defined({ next: nextRefill }) },
-    }),
-  };
+    manager: head?.login,
+    managerName: head?.name,
+    refill: refill && { ...refill, ...defined({ next: nextRefill }) },
+  });
 }
 
 export function showBudget(core: Core, owner: BudgetOwner): BudgetView | Refusal {

@@ -1,19 +1,27 @@
 // Saves who pays for a group or a person, and shows it as the API does.
+
 import type { Core } from "#core.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { OwnedPayerSetting, PayerOwner } from "#domain/limits/purse.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
+import { completeView } from "#http/complete-view.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Call } from "#http/handler.ts";
 import type { PayerView, PursesView, payerRoutes } from "./routes/payers.ts";
 
 export function toPayerView({ accounting }: Core, setting: OwnedPayerSetting): PayerView {
-  const { owner, pays, forbidsCredit, version = 0 } = setting;
+  const { owner, forbidsCredit, version = 0 } = setting;
   const login =
     owner.kind === "user" ? accounting.query({ name: "user", id: owner.name as UserId })?.login : undefined;
-  return { kind: owner.kind, name: login ?? owner.name, pays, allowsCredit: !forbidsCredit, version };
+  return completeView({
+    ...setting,
+    kind: owner.kind,
+    name: login ?? owner.name,
+    allowsCredit: !forbidsCredit,
+    version,
+  });
 }
 
 /** Runs `act` on a group, or on the id of the user whose login is given. */
@@ -31,14 +39,14 @@ type PayerChange = Call<(typeof payerRoutes)["PUT /api/v1/payers/{kind}/{name}"]
 export async function savePayer(
   core: Core,
   owner: PayerOwner,
-  { pays, allowsCredit, version }: PayerChange,
+  { allowsCredit, version, ...terms }: PayerChange,
   by: Actor,
 ): Promise<PayerView | Refusal> {
   const outcome = await core.accounting.execute({
     name: "set-payer",
     by,
     owner,
-    setting: { pays, ...(allowsCredit ? {} : { forbidsCredit: true }) },
+    setting: { ...terms, ...(allowsCredit ? {} : { forbidsCredit: true }) },
     ...defined({ version }),
   });
   return isRefusal(outcome) ? outcome : toPayerView(core, outcome.setting as OwnedPayerSetting);

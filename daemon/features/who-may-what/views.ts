@@ -14,6 +14,7 @@ import {
 import { approverOf, listConditionPeople, mapPeople, withoutId } from "#domain/limits/people-in-rules.ts";
 import type { RuleBook } from "#domain/limits/print-rule.ts";
 import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "#domain/limits/quota.ts";
+import { completeView } from "#http/complete-view.ts";
 import { byNameOf, findAuthor, findNameByLogin, userNameOf } from "#http/person-names.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { todayOf } from "#upkeep/clock-check.ts";
@@ -30,15 +31,16 @@ const toDisplayOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): Quota
 
 export const toQuotaView = (
   core: Core,
-  { owner, limits, sheets, offered, span, version = 1 }: Quota,
-): QuotaView => ({
-  ...toDisplayOwner(core, owner),
-  ...limits,
-  sheets: sheets ?? false,
-  ...(offered ? { offered: true, ...offered } : {}),
-  span,
-  version,
-});
+  { owner, limits, sheets, offered, version = 1, ...quota }: Quota,
+): QuotaView =>
+  completeView({
+    ...quota,
+    ...toDisplayOwner(core, owner),
+    ...limits,
+    sheets: sheets ?? false,
+    ...(offered ? { offered: true, ...offered } : {}),
+    version,
+  });
 
 /** Adds to a quota that was just saved the day from which it applies to everybody, unless that is today. */
 export function toSavedQuotaView(core: Core, quota: Quota): QuotaView & { laterFrom?: string } {
@@ -105,24 +107,26 @@ export function toRightsRow(group: string, row: GroupRights): RightsRow {
     printerGroups: mapValues(printerGroups ?? {}, listNever),
     printers: mapValues(printers, listNever),
   };
-  return {
+  return completeView({
     group,
     all: toBooleans(all),
     printers: mapValues(printers, toBooleans),
-    ...(printerGroups ? { printerGroups: mapValues(printerGroups, toBooleans) } : {}),
+    printerGroups: printerGroups && mapValues(printerGroups, toBooleans),
     ...(listTicks(row).includes("never") ? { never } : {}),
-  };
+  });
 }
 
 export const toRulesView = (
   core: Pick<Core, "accounting">,
   { rules, version = 1, at, ...signed }: RuleBook = { rules: [], zone: "", version: 0 },
-): RulesView => ({
-  rules: structuredClone(rules.map((rule) => mapPeople(rule, withoutId))) as unknown as RulesView["rules"],
-  version,
-  ...defined({ at, by: signed.by }),
-  ...byNameOf(core, signerOf({ by: "", ...signed }), at ?? 0),
-});
+): RulesView =>
+  completeView({
+    rules: rules.map((rule) => mapPeople(rule, withoutId)) as unknown as RulesView["rules"],
+    version,
+    at,
+    by: signed.by,
+    ...byNameOf(core, signerOf({ by: "", ...signed }), at ?? 0),
+  });
 
 /** The administrator of a site or department gets only their own rules, and no author from outside. */
 export function toOwnRulesView(core: Core, book: RuleBook | undefined): RulesView {

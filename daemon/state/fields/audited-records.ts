@@ -62,6 +62,7 @@ const asField =
 interface AuditedRecord<Label> extends Omit<Comparison, "fields"> {
   readonly acts: readonly AuditAct[];
   readonly find: Finder<unknown>;
+  readonly table: object;
   readonly fields: readonly AuditedField<Label>[];
 }
 
@@ -69,7 +70,10 @@ const audit = <R, const Table extends { readonly [Field in keyof FieldTable<R>]?
   acts: readonly AuditAct[],
   find: Finder<R>,
   table: Table,
-) => ({ acts, find, ...createComparison(table) }) as AuditedRecord<LabelOf<Table[keyof Table]>>;
+) =>
+  ({ acts, find, table: table as object, ...createComparison(table) }) as AuditedRecord<
+    LabelOf<Table[keyof Table]>
+  >;
 
 const user = under("/q/user/", ({ login }) => login);
 const quotaActs = ["quota set", "quota removed"] as const;

@@ -108,7 +108,9 @@ export type EditedField<Table> = {
 
 /** Fields that are left out stay as they are. `null` removes one, and so does an empty value unless it is kept. */
 export type ChangeOf<Record, Field extends keyof Record> = {
-  readonly [Each in Field]?: (Record[Each] extends true | undefined ? boolean : Record[Each] & {}) | null;
+  readonly [Each in Field]?: Record[Each] extends true | undefined
+    ? boolean
+    : NonNullable<Record[Each]> | null;
 };
 
 /** The keys of all texts that a rule needs. */

@@ -35,7 +35,7 @@ export function toStoredSettings(change: PrinterChange): Settings {
 }
 
 /** The settings that are a switch, a text or a number. */
-export type PlainSetting = {
+type PlainSetting = {
   [Field in PrinterSetting]: NonNullable<Printer[Field]> extends boolean | string | number ? Field : never;
 }[PrinterSetting];
 

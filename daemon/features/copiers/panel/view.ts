@@ -4,6 +4,7 @@ import { defined } from "#domain/defined.ts";
 import { type Copier, controlOf } from "#domain/printers/copier.ts";
 import { panelBase, panelBindNameOf } from "#domain/printers/copier-panel.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
+import { completeView } from "#http/complete-view.ts";
 import { pageAddress } from "#runtime/network/addresses.ts";
 import { type Language, say } from "#words/index.ts";
 import type { PanelView } from "../routes/panel.ts";
@@ -50,12 +51,18 @@ export function buildPanelView(
     ...defined({ value: values[field] }),
   }));
   const lastRequest = server?.known.lastRequestOf(copier.name);
-  return {
+  const view: PanelView = completeView({
     make,
     cards,
     control: controlOf(copier),
     menus,
     fields: [...fields, ...Object.entries(more).map(([label, value]) => ({ label, value }))],
-    ...defined({ problem, ldapsPort, startTlsPort, secret, trial, lastRequest }),
-  };
+    problem,
+    ldapsPort,
+    startTlsPort,
+    secret,
+    trial,
+    lastRequest,
+  });
+  return view;
 }

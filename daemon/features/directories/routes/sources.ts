@@ -7,16 +7,12 @@ import type { RunCounts } from "#domain/people/user-source.ts";
 import { creditAs, importQuery, readingQuery } from "#features/lists/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { unusedSentences } from "#http/schemas/list-files.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done, queryBoolean, text, time, version } from "#http/schemas/shapes.ts";
-import type { sourceFields } from "#state/fields/people.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
 import { scimOptions } from "../sources/scim-settings.ts";
-
-/** The API has one field of options for each kind of source, and names of its own for the secrets. */
-type Unlisted = "options" | "secret" | "sealedKey" | "token";
 
 export const params = z.object({
   source: z
@@ -114,7 +110,7 @@ export const sourceView = z
     pushing: pushing.exactOptional().describe("How a SCIM client reaches this source."),
     run: run.exactOptional().describe("The running or last synchronisation."),
     version,
-  } satisfies ShapeWithEdited<typeof sourceFields, Unlisted>)
+  })
   .meta({ id: "Source" });
 export type SourceView = z.output<typeof sourceView>;
 
@@ -242,7 +238,7 @@ export const sourceRoutes = defineRoutes("people", {
         ),
       clientKey,
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof sourceFields, Unlisted | "kind">),
+    }),
     answer: sourceView,
   },
   "DELETE /api/v1/sources/{source}": {

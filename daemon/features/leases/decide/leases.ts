@@ -1,7 +1,6 @@
 // Saves and removes leases, and the figures of their invoices.
 import { mayChangePrinter } from "#domain/access/role-permissions.ts";
 import { daysBetween } from "#domain/calendar.ts";
-import { defined } from "#domain/defined.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import { zero } from "#domain/money/money.ts";
 import { badInput, notFound, type Refusal } from "#domain/refusal.ts";

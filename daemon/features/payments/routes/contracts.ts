@@ -5,9 +5,7 @@ import { type ContractName, namePattern } from "#domain/ids.ts";
 import { trialResults } from "#domain/money/contract-trial.ts";
 import { paymentModes } from "#domain/money/payment.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { amount, done, moneyOut, version } from "#http/schemas/shapes.ts";
-import type { contractFields } from "#state/fields/money.ts";
 
 export const contractName = z
   .string()
@@ -40,7 +38,7 @@ const contractView = z
       .describe("The URL to which the payment provider sends the payer's browser back after the checkout."),
     problem: z.string().exactOptional().describe("The provider's last error message."),
     version,
-  } satisfies ShapeWithEdited<typeof contractFields>)
+  })
   .meta({ id: "PaymentContract" });
 export type PaymentContractView = z.output<typeof contractView>;
 
@@ -105,7 +103,7 @@ export const contractRoutes = defineRoutes("books", {
       amounts: z.array(amount).max(maxAmounts).exactOptional(),
       offered: z.boolean().exactOptional(),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof contractFields, "mode">),
+    }),
     answer: contractView,
   },
   "DELETE /api/v1/payment-contracts/{contract}": {

@@ -5,9 +5,7 @@ import { audiences, maxParents } from "#domain/people/group-nesting.ts";
 import { maxSiteBoxes, unitKinds } from "#domain/people/organisational-unit.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { listQuery, pageView } from "#http/schemas/lists.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import { done, groupName, sharedMark, text, typedLogin, version } from "#http/schemas/shapes.ts";
-import type { unitFields } from "#state/fields/people.ts";
 
 export const unitView = z
   .object({
@@ -45,7 +43,7 @@ export const unitView = z
     version: version.describe(
       "0 if this site, group, department or activity has no stored record of its own, and exists only because users refer to it by name.",
     ),
-  } satisfies ShapeWithEdited<typeof unitFields, "within">)
+  })
   .meta({ id: "Unit" });
 export type UnitView = z.output<typeof unitView>;
 

@@ -11,7 +11,7 @@ import {
   pricedSizes,
 } from "#domain/jobs/charges/size-price.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   amount,
   done,
@@ -22,7 +22,6 @@ import {
   sharedMark,
   version,
 } from "#http/schemas/shapes.ts";
-import type { priceProfileFields } from "#state/fields/money.ts";
 import { finishPrices, paperTypePrices } from "./print-options.ts";
 
 const forEachSize = <T>(factor: T) =>
@@ -95,7 +94,7 @@ export const priceView = z
       .object({ day, ...pricesOut })
       .exactOptional()
       .describe("Scheduled prices, which apply from the start of `day` in the box's time zone."),
-  } satisfies ShapeWithEdited<typeof priceProfileFields, "within">)
+  })
   .meta({ id: "Price" });
 export type PriceView = z.output<typeof priceView>;
 
@@ -160,7 +159,7 @@ export const priceRoutes = defineRoutes("prices", {
           "The day from which these prices apply. `never` applies them now and cancels any scheduled change.",
         ),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof priceProfileFields, "next" | "within">),
+    }),
     answer: priceView,
   },
   "DELETE /api/v1/prices/{price}": {

@@ -12,7 +12,7 @@ import { type WayRound, waysRound } from "#domain/printers/ways-round.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { hours } from "#http/schemas/hours.ts";
-import type { ShapeOf, ShapeWith } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   count,
   done,
@@ -23,13 +23,10 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
-import type { PrinterSetting, PrinterSwitch } from "#state/fields/printer-settings.ts";
+import type { PrinterSwitch } from "#state/fields/printer-settings.ts";
 import { loadedTray } from "./print-options.ts";
 
 const maxGroupsOfPrinter = 20;
-
-/** A printer's settings as the API names them. Its answers show each of them, and its PUT takes each. */
-export type ApiSetting = Exclude<PrinterSetting, "open"> | "hours";
 
 export type { CalibrationAnswers, PrinterSwitch, WayRound };
 
@@ -208,7 +205,7 @@ export const printerView = z
       .array(currentAlert)
       .exactOptional()
       .describe("The printer's current alerts, with the most serious first. Absent if it has none."),
-  } satisfies ShapeWith<ApiSetting>)
+  })
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
 
@@ -314,7 +311,7 @@ export const printerRoutes = defineRoutes("printers", {
         .exactOptional()
         .describe("The `kept` of a removed printer, which restores its calibration and credentials."),
       version: version.exactOptional(),
-    } satisfies ShapeWith<ApiSetting>),
+    }),
     answer: z.object({
       printer: printerView,
       reached: z.boolean().describe("Whether the printer answered."),

@@ -4,7 +4,6 @@ import { z } from "zod";
 import { isOneSite } from "#domain/access/address-range.ts";
 import { maxQueuePrinters } from "#domain/printers/printing.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   done,
   maxSettingsBodyBytes,
@@ -14,13 +13,9 @@ import {
   sharedMark,
   version,
 } from "#http/schemas/shapes.ts";
-import type { queueFields } from "#state/fields/printers.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { queueDefaults } from "./print-options.ts";
 import { title, titleIn } from "./printers.ts";
-
-/** The API calls the first two `least` and `paused`. It has none of the others. */
-type Unlisted = "leastStrength" | "pausedSince" | "confidential" | "location" | "notice";
 
 const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).refine(isOneSite);
 
@@ -64,7 +59,7 @@ export const queueView = z
         "The same address over TLS, which is the one to give to computers. Absent if the box has no TLS.",
       ),
     version,
-  } satisfies ShapeWithEdited<typeof queueFields, Unlisted>)
+  })
   .meta({ id: "Queue" });
 export type QueueView = z.output<typeof queueView>;
 
@@ -132,7 +127,7 @@ export const queueRoutes = defineRoutes("queues", {
         .describe("Documents pass byte for byte, also those that cannot be counted."),
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof queueFields, Unlisted>),
+    }),
     answer: queueView,
   },
   "GET /api/v1/queues/zone": {

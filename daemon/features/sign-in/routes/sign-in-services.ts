@@ -5,14 +5,10 @@ import type { MetadataRead } from "#domain/access/identity-provider.ts";
 import { matchedFields, metadataProblems, providerKinds } from "#domain/access/identity-provider.ts";
 import { namePattern, type ProviderName } from "#domain/ids.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf, ShapeWithEdited } from "#http/schemas/shape-of.ts";
+import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { done, longText, time, version } from "#http/schemas/shapes.ts";
-import type { providerFields } from "#state/fields/people.ts";
 import { adviceCodes } from "../providers/advice-codes.ts";
 import type { ServiceProviderUrls } from "../providers/protocol.ts";
-
-/** The API calls the first two `fenced` and `forOperators`. The last comes from the metadata. */
-type Unlisted = "fence" | "operators" | "signOutAnswer";
 
 const params = z.object({
   service: z
@@ -111,7 +107,7 @@ export const signInServiceView = z
       ),
     problem: z.string().exactOptional().describe("Why sign-ins with an offered service fail at this box."),
     version,
-  } satisfies ShapeWithEdited<typeof providerFields, Unlisted>)
+  })
   .meta({ id: "SignInService" });
 export type SignInServiceView = z.output<typeof signInServiceView>;
 
@@ -163,7 +159,7 @@ export const signInServiceRoutes = defineRoutes("people", {
       secret: longText.exactOptional(),
       ...editableFields,
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof providerFields, Unlisted>),
+    }),
     answer: signInServiceView,
   },
   "DELETE /api/v1/sign-in-services/{service}": {

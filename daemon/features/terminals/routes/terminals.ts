@@ -2,7 +2,6 @@
 
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeWithEdited } from "#http/schemas/shape-of.ts";
 import {
   cardNumber,
   done,
@@ -12,7 +11,6 @@ import {
   time,
   version,
 } from "#http/schemas/shapes.ts";
-import type { terminalFields } from "#state/fields/printers.ts";
 import { paymentDeviceView } from "./payment-options.ts";
 
 const maxTerminalPrinters = 16;
@@ -58,7 +56,7 @@ export const terminalView = z
     version,
     screens: z.int(),
     devices: z.array(terminalDevice),
-  } satisfies ShapeWithEdited<typeof terminalFields>)
+  })
   .meta({ id: "Terminal" });
 export type TerminalView = z.output<typeof terminalView>;
 export const screenView = z
@@ -89,7 +87,7 @@ export const terminalRoutes = defineRoutes("terminals", {
     body: z.strictObject({
       printers: z.array(printerName).min(1).max(maxTerminalPrinters),
       version: version.exactOptional(),
-    } satisfies ShapeWithEdited<typeof terminalFields>),
+    }),
     answer: terminalView,
   },
   "DELETE /api/v1/terminals/{terminal}": {

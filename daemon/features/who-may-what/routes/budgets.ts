@@ -6,7 +6,6 @@ import { budgetProspects } from "#domain/limits/budget-outlook.ts";
 import { budgetKinds } from "#domain/limits/purse.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
-import type { ShapeWith } from "#http/schemas/shape-of.ts";
 import {
   amount,
   done,
@@ -81,7 +80,7 @@ export const budgetView = z
         "With the parameter `outlook`: what the budget has spent in the establishment's year, and whether it will last.",
       ),
     version,
-  } satisfies ShapeWith<BudgetTerm>)
+  })
   .meta({ id: "Budget" });
 export type BudgetView = z.output<typeof budgetView>;
 
@@ -181,7 +180,7 @@ export const budgetRoutes = defineRoutes("books", {
         .describe(
           "Opens further budgets of this kind on the same terms: all or none. None of them may exist, nor the first.",
         ),
-    } satisfies ShapeWith<BudgetTerm>),
+    }),
     answer: budgetView,
   },
   "DELETE /api/v1/budgets/{kind}/{name}": {

@@ -44,8 +44,8 @@ function setTerminal(command: Command<"set-terminal">, view: View): Terminal | R
   for (const printer of printers) if (!view.get(keys.printer(printer))) return notFound("printer", printer);
   const before = view.get(keys.terminal(name));
   if (isStale(command, before)) return versionConflict(command, "terminal", name);
-  if (before && JSON.stringify(before.printers) === JSON.stringify(printers)) return before;
-  const terminal = { ...before, name, printers, version: nextVersion(before) };
+  if (before && JSON.stringify(before) === JSON.stringify({ ...before, ...command.terminal })) return before;
+  const terminal = { ...before, ...command.terminal, version: nextVersion(before) };
   view.put(keys.terminal(name), terminal);
   auditChange(view, command, "terminal set", name, printers.join(" "));
   return terminal;

@@ -1,0 +1,17 @@
+// Holds the function that shows an edited record to the schema of its answer.
+import { defined } from "#domain/defined.ts";
+
+type Frozen<T> = T extends string | number | boolean ? T : { readonly [Key in keyof T]: Frozen<T[Key]> };
+
+/** Lists may be read-only, and an optional field may be undefined. */
+type Given<View> = {
+  readonly [Field in keyof View]: Frozen<View[Field]> | (undefined extends View[Field] ? undefined : never);
+};
+
+/**
+ * Does not compile unless `fields` names every field of the view that the caller returns, the optional ones too.
+ * Fields that the schema lacks are dropped when the answer is sent.
+ */
+export const completeView = <View, const Fields extends Given<View>>(
+  fields: Fields & Record<Exclude<keyof NoInfer<View>, keyof Fields>, unknown>,
+): View => defined(fields) as View;
