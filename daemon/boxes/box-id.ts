@@ -1,11 +1,12 @@
 // Determines this box's id and checks that the store belongs to it. The id never changes, or the box would no
 // longer recognise its own jobs and reservations.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { BoxId } from "#domain/ids.ts";
 import { isPosted, type Row } from "#domain/money/ledger.ts";
 import { Fault } from "#runtime/faults.ts";
-import { ignoreMissing, replaceFile } from "#runtime/files.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { readJsonFile, storedText } from "#runtime/formats/json-file.ts";
 import { featureLevelOf, ownFeatureLevel } from "#state/feature-levels.ts";
 import type { Meta } from "#state/storage/keys.ts";
 
@@ -57,7 +58,7 @@ export function identifyBox({ data, store, books, money, newId, now }: IdentifyP
  */
 async function loadBoxId({ data, known, newId, now }: IdentityParts): Promise<BoxId> {
   const file = join(data, "box.json");
-  const savedId = await readId(file);
+  const savedId = await readBoxId(data);
   if (savedId !== undefined && (known.length === 0 || known.includes(savedId))) return savedId;
   if (savedId !== undefined)
     throw damagedFault(
@@ -72,18 +73,11 @@ async function loadBoxId({ data, known, newId, now }: IdentityParts): Promise<Bo
   return id;
 }
 
-async function readId(file: string): Promise<BoxId | undefined> {
-  const text = await readFile(file, "utf8").catch(ignoreMissing);
-  if (text === undefined) return undefined;
-  try {
-    const { id } = JSON.parse(text) as { id?: unknown };
-    if (typeof id === "string" && id !== "") return id as BoxId;
-  } catch {
-    // invalid JSON is reported below, like any file without an id
-  }
-  throw damagedFault(
-    `${file} does not say who this box is. Move it away: where the store knows, it is written anew`,
-  );
+export async function readBoxId(data: string): Promise<BoxId | undefined> {
+  const remedy =
+    "It does not say who this box is. Move it away: where the store knows, it is written anew. Or restore a backup with: quoin restore FILE";
+  const identity = z.object({ id: storedText<BoxId>().refine((id) => id !== "") });
+  return (await readJsonFile(join(data, "box.json"), identity, remedy))?.id;
 }
 
 /**

@@ -1,5 +1,8 @@
 // Reads a journal from its files: finds the durable entries, where to truncate a torn write, and any damage.
+import type { z } from "zod";
 import { defined } from "#domain/defined.ts";
+import { isLastingDamage } from "#runtime/faults.ts";
+import { parseJsonFile } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
 import {
@@ -11,11 +14,12 @@ import {
   readLines,
 } from "./journal-lines.ts";
 import {
+  checkpointFile,
   checkpointName,
   type Quarantine,
+  quarantineFile,
   quarantineName,
-  readCheckpoint,
-  readWitness,
+  witnessFile,
   witnessName,
 } from "./journal-records.ts";
 
@@ -65,6 +69,10 @@ interface Opening<S> extends JournalDisk {
   readonly log: Log;
 }
 
+function ignoreDamage(error: unknown): undefined {
+  if (!isLastingDamage(error)) throw error;
+}
+
 /**
  * Reads the offline journal's checkpoint, which records where the journal starts, and all its files. Adds up
  * their entries into the running totals. Also says whether the journal is quarantined, that is, out of use
@@ -77,25 +85,22 @@ export async function readJournalFiles<Fact, S extends { add(entry: Entry<Fact>)
 }: Opening<S>): Promise<OpenedJournal<S>> {
   const { files } = disk;
   const names = await files.names();
-  const text = async (name: string): Promise<string> =>
-    names.includes(name) ? (await files.read(name)).toString("utf8") : "";
-  const saved = await text(checkpointName);
-  const checkpoint = saved === "" ? undefined : readCheckpoint(saved);
+  const read = async <Schema extends z.ZodType>(name: string, schema: Schema) =>
+    names.includes(name) ? parseJsonFile(name, await files.read(name), schema) : undefined;
+  const { checkpoint } = (await read(checkpointName, checkpointFile).catch(ignoreDamage)) ?? {};
+  // A power cut may leave the witness empty or torn.
+  const witness = (await read(witnessName, witnessFile).catch(ignoreDamage))?.sequence ?? 0;
   const { sequence, hash } = checkpoint ?? journalStart;
   const base = { sequence, hash };
   const sum = open(checkpoint?.sum);
   const found = await readParts<Fact, S>(
     { ...disk, sum, log },
-    { base, firsts: listPartStarts(names), witness: readWitness(await text(witnessName)) },
+    { base, firsts: listPartStarts(names), witness },
   );
-  const quarantineText = await text(quarantineName);
-  const damaged = saved !== "" && !checkpoint ? sequence : found.damaged;
+  const damaged = names.includes(checkpointName) && !checkpoint ? sequence : found.damaged;
   const quarantine: Quarantine | undefined =
-    quarantineText !== ""
-      ? (JSON.parse(quarantineText) as Quarantine)
-      : damaged === undefined
-        ? undefined
-        : { why: "damaged", sequence: damaged, last: found.last.sequence };
+    (await read(quarantineName, quarantineFile)) ??
+    (damaged === undefined ? undefined : { why: "damaged", sequence: damaged, last: found.last.sequence });
   if (quarantine) log.error("the journal is in quarantine", { ...quarantine });
   return {
     sum,

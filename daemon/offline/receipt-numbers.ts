@@ -1,10 +1,12 @@
 // Reserves each receipt number on this box's disk before the command that issues the receipt goes to a voting
 // box. A request that gets no answer might still succeed, so its number is never given to another receipt,
 // even after a restart. Each till (cash desk) has at most one command in flight.
+import { z } from "zod";
 import type { TillName } from "#domain/ids.ts";
 import { parseReceiptSequence } from "#domain/money/receipt-numbers.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { isDiskFull } from "#runtime/faults.ts";
+import { parseJsonFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { Command, CommandName } from "#state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
@@ -12,11 +14,13 @@ import type { JournalFiles } from "./journal-files.ts";
 
 const fileName = "receipts.json";
 
-interface ReservedNumber {
-  readonly number: number;
+const reservedNumber = z.object({
+  number: z.int(),
   /** Id of the command that the number was reserved for. A retry gets the same number. */
-  readonly id?: string | undefined;
-}
+  id: z.string().optional(),
+});
+type ReservedNumber = Stored<typeof reservedNumber>;
+const numbersFile = z.array(z.tuple([storedText<TillName>(), reservedNumber]));
 
 export interface ReceiptRequest {
   readonly command: Command;
@@ -66,10 +70,8 @@ export class ReceiptNumbers {
   }
 
   static async open(files: JournalFiles): Promise<ReceiptNumbers> {
-    const text = (await files.names()).includes(fileName)
-      ? (await files.read(fileName)).toString("utf8")
-      : "[]";
-    return new ReceiptNumbers(files, new Map(JSON.parse(text) as [TillName, ReservedNumber][]));
+    const text = (await files.names()).includes(fileName) ? await files.read(fileName) : "[]";
+    return new ReceiptNumbers(files, new Map(parseJsonFile(fileName, text, numbersFile)));
   }
 
   /** Sends a command with its till's next receipt number. Disk and `send` errors are passed on. */

@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { uptime } from "node:os";
 import { join } from "node:path";
+import { z } from "zod";
 import {
   type ClockAnchor,
   type ClockReading,
@@ -16,6 +17,7 @@ import {
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
+import { readDispensableFile, type Stored } from "./formats/json-file.ts";
 import type { Log } from "./logs/log.ts";
 import { readBootId } from "./machine.ts";
 import { runEvery } from "./periodic-tasks.ts";
@@ -41,13 +43,16 @@ export interface ClockWatch {
   stop(): Promise<void>;
 }
 
-interface StoredAnchor {
-  readonly boot: string;
-  readonly anchor?: ClockAnchor;
-  readonly last?: number;
+const storedAnchor = z.object({
+  boot: z.string(),
+  anchor: z
+    .object({ now: z.number(), up: z.number(), by: z.enum(["network", "chip", "person"]) })
+    .exactOptional(),
+  last: z.number().exactOptional(),
   /** When another box, a time server or a person last confirmed the time, and no box contradicted it. */
-  readonly agreed?: number;
-}
+  agreed: z.number().exactOptional(),
+});
+type StoredAnchor = Stored<typeof storedAnchor>;
 
 const checkIntervalMs = 60_000;
 /** The last trusted time is written at most this often, to limit SD card wear. */
@@ -67,7 +72,7 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
   const { data, clock, log, machine = thisMachine, otherClocks = () => [] } = parts;
   const file = join(data, "clock.json");
   const boot = await machine.boot();
-  const before = parseStoredAnchor(await readFile(file, "utf8").catch(() => ""));
+  const before: StoredAnchor = (await readDispensableFile(file, storedAnchor, log)) ?? { boot };
   const { boot: _, anchor: _anchor, ...past } = before;
   let stored: StoredAnchor = before.boot === boot ? { ...before, boot } : { ...past, boot };
   let facts = { synchronised: false, chip: await machine.chip() };
@@ -118,24 +123,6 @@ export async function watchClock(parts: Parts): Promise<ClockWatch> {
     },
     stop: () => checkTask.stop(),
   };
-}
-
-function parseStoredAnchor(text: string): Partial<StoredAnchor> {
-  try {
-    const { boot, anchor, last, agreed } = JSON.parse(text) as Partial<StoredAnchor>;
-    const sound =
-      anchor !== undefined &&
-      [anchor.now, anchor.up].every(Number.isFinite) &&
-      ["network", "chip", "person"].includes(anchor.by);
-    return {
-      ...(typeof boot === "string" ? { boot } : {}),
-      ...(sound ? { anchor } : {}),
-      ...(typeof last === "number" && Number.isFinite(last) ? { last } : {}),
-      ...(typeof agreed === "number" ? { agreed } : {}),
-    };
-  } catch {
-    return {}; // A missing or damaged file is treated like a first start.
-  }
 }
 
 /** systemd-timesyncd polls at least every 34 minutes and touches its file each time. */

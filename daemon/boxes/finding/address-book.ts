@@ -1,9 +1,9 @@
 // Keeps the address that each other box last gave of itself. The replicated state has them too, but cannot be
 // changed while the voters do not reach each other.
 
-import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { writeBehind } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { clusterFiles, type KnownBox } from "../membership/box-role.ts";
 import { peerAddress } from "../returning/return-protocol.ts";
@@ -22,9 +22,7 @@ export interface AddressBook {
 export async function openAddressBook(data: string, log: Pick<Log, "warn">): Promise<AddressBook> {
   const path = clusterFiles(data).addresses;
   // A missing or damaged file is filled again as the boxes greet each other.
-  const stored = await readFile(path, "utf8")
-    .then((text) => z.record(z.string(), entrySchema).parse(JSON.parse(text)))
-    .catch(() => ({}));
+  const stored = (await readDispensableFile(path, z.record(z.string(), entrySchema), log)) ?? {};
   const entries = new Map<string, Entry>(Object.entries(stored));
   const file = writeBehind(path, (error) =>
     log.warn("the addresses of the boxes cannot be written", { error }),

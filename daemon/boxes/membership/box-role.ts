@@ -1,20 +1,23 @@
 // Stores this box's cluster role on its disk. The role is read first at start-up because it says where the
 // state lives; a box without one is standalone.
 import { existsSync } from "node:fs";
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { NodeIdentity } from "#cluster/index.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import { ignoreMissing, makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
+import { makeDirectory, replaceFile, syncDirectory } from "#runtime/files.ts";
+import { readJsonFile, type Stored, storedObject } from "#runtime/formats/json-file.ts";
 
 /** Last known contact details of another box, used until the replicated state has its record. */
-export interface KnownBox {
-  readonly node: string;
-  readonly addresses: readonly string[];
-  readonly fingerprints: readonly string[];
-}
+export const knownBox = z.object({
+  node: z.string(),
+  addresses: z.array(z.string()),
+  fingerprints: z.array(z.string()),
+});
+export type KnownBox = Stored<typeof knownBox>;
 
 export const toKnownBox = ({ id, addresses = [], fingerprint, nextFingerprint }: BoxRecord): KnownBox => ({
   node: id,
@@ -22,13 +25,13 @@ export const toKnownBox = ({ id, addresses = [], fingerprint, nextFingerprint }:
   fingerprints: [fingerprint, nextFingerprint].filter((each) => each !== undefined),
 });
 
-export interface EtcdRole {
+const etcdRole = z.object({
   /** Member names and their peer URLs, with which etcd is bootstrapped on its first start. */
-  readonly members: Readonly<Record<string, string>>;
-  readonly joins: boolean;
+  members: z.record(z.string(), z.string()),
+  joins: z.boolean(),
   /** etcd's initial cluster token, which tells this cluster from others. */
-  readonly token: string;
-}
+  token: z.string(),
+});
 
 /**
  * Pending role change, run first at the next start and safe to repeat. found: move the local store into a new
@@ -36,25 +39,28 @@ export interface EtcdRole {
  * return: follow the cluster that readmitted this box and forget the previous one. alone: forget the other
  * members. leave: erase this box's data.
  */
-export type Step = "found" | "join" | "vote" | "observe" | "return" | "alone" | "leave";
+const step = z.enum(["found", "join", "vote", "observe", "return", "alone", "leave"]);
 
-export interface StoredRole {
-  readonly role: "voter" | "observer";
-  readonly node: string;
-  readonly step?: Step;
+export const nodeIdentity = storedObject<NodeIdentity>({ key: z.string(), certificate: z.string() });
+
+const storedRole = z.object({
+  role: z.enum(["voter", "observer"]),
+  node: z.string(),
+  step: step.exactOptional(),
   /**
    * A store gets a new id (its incarnation) when it is recreated or recovered. This is the id that the
    * pending `step` will give the store. For the steps "observe" and "return", it is instead the old id, which
    * has been replaced.
    */
-  readonly incarnation?: string;
+  incarnation: z.string().exactOptional(),
   /** For the step "return": the box's new key and certificate, which take effect together with that step. */
-  readonly identity?: NodeIdentity;
+  identity: nodeIdentity.exactOptional(),
   /** Who requested the pending change of this box's role. */
-  readonly by?: Actor;
-  readonly etcd?: EtcdRole;
-  readonly boxes: readonly KnownBox[];
-}
+  by: storedObject<Actor>().exactOptional(),
+  etcd: etcdRole.exactOptional(),
+  boxes: z.array(knownBox),
+});
+export type StoredRole = Stored<typeof storedRole>;
 
 /**
  * Returns the role in which a voter starts again as an observer. `endedIncarnation` is the id of its store,
@@ -91,10 +97,8 @@ export const clusterFiles = (data: string) => {
 };
 
 /** Reads this box's stored role, or returns undefined if the box is standalone. */
-export async function readRole(data: string): Promise<StoredRole | undefined> {
-  const text = await readFile(getRoleFile(data), "utf8").catch(ignoreMissing);
-  return text === undefined ? undefined : (JSON.parse(text) as StoredRole);
-}
+export const readRole = (data: string): Promise<StoredRole | undefined> =>
+  readJsonFile(getRoleFile(data), storedRole);
 
 /** Stores this box's role durably. This write is the commit point of a role change. */
 export async function writeRole(data: string, role: StoredRole): Promise<void> {

@@ -2,7 +2,7 @@
 // The observer has founded a cluster with a new authority, so it calls them with the certificate that it had before.
 // They do not believe an observer, which may be stolen, unless it shows the proof that its administrator typed.
 import { existsSync } from "node:fs";
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { identifyProof, type ProofParts } from "#access/site-proof.ts";
@@ -10,7 +10,6 @@ import type { Accounting } from "#accounting.ts";
 import {
   AmbiguousOutcome,
   expiryOf,
-  type NodeIdentity,
   PeerClient,
   RequestRejected,
   readJson,
@@ -22,12 +21,13 @@ import type { BoxId } from "#domain/ids.ts";
 import { describeLostRow } from "#domain/money/lost-row.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import { ignoreMissing, makeDirectory, replaceFile } from "#runtime/files.ts";
+import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readJsonFile, type Stored } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { OutboxRow } from "#state/storage/keys.ts";
 import type { ClusterAccess } from "../engine.ts";
 import { type LostRowParts, listLostRows, readLostRows } from "../ledger/lost-rows.ts";
-import type { KnownBox } from "./box-role.ts";
+import { type KnownBox, knownBox, nodeIdentity } from "./box-role.ts";
 
 export interface FormerMemberParts extends LostRowParts {
   readonly clustered: ClusterAccess;
@@ -39,15 +39,16 @@ export interface FormerMemberParts extends LostRowParts {
   readonly signal?: AbortSignal;
 }
 
-interface Takeover {
-  readonly identity: NodeIdentity;
+const storedTakeover = z.object({
+  identity: nodeIdentity,
   /** Encrypted. */
-  readonly proof: string;
+  proof: z.string(),
   /** The length of the ledger that both sides have. */
-  readonly rows: number;
+  rows: z.number(),
   /** The former members that have not answered yet. */
-  readonly members: readonly KnownBox[];
-}
+  members: z.array(knownBox),
+});
+type Takeover = Stored<typeof storedTakeover>;
 
 const path = "takeover";
 const request = z.object({ proof: z.string().max(1024), after: z.int().min(0) });
@@ -93,10 +94,9 @@ export function serveTakeovers(parts: FormerMemberParts, stepDown: () => Promise
 /** Calls the former members that have not answered yet. It gives up when the former certificate expires. */
 export async function callFormerMembers(parts: FormerMemberParts): Promise<void> {
   const { data, accounting, clock } = parts;
-  const text = await readFile(fileIn(data), "utf8").catch(ignoreMissing);
+  const takeover = await readJsonFile(fileIn(data), storedTakeover);
   // Until the takeover is final, this box may still fall back to being an observer.
-  if (text === undefined || existsSync(join(data, restoreProgressFile))) return;
-  const takeover = JSON.parse(text) as Takeover;
+  if (!takeover || existsSync(join(data, restoreProgressFile))) return;
   const members: KnownBox[] = [];
   for (const member of clock.now() < expiryOf(takeover.identity.certificate) ? takeover.members : []) {
     const { awaited, removed } = accounting.query({ name: "box", id: member.node as BoxId }) ?? {};

@@ -1,14 +1,15 @@
 // The on-disk state of a copier: the last processed counters, recent sessions, and pages not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
 
-import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { z } from "zod";
 import { defined } from "#domain/defined.ts";
 import type { JobId, UserId } from "#domain/ids.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import type { CopierReview } from "#domain/printers/copier.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
 import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readJsonFileSync, type Stored, storedObject, storedText } from "#runtime/formats/json-file.ts";
 import { encodeInSteps } from "#runtime/formats/long-json.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
@@ -16,77 +17,83 @@ import type { MadePages, Sides } from "./made-pages.ts";
 import type { CopierSession, Stall } from "./sessions.ts";
 
 /** Pages that a copier has counted, but that are not yet recorded and charged in the replicated state. */
-export interface UnbookedPages extends MadePages {
-  readonly user?: UserId;
-  readonly activity?: string;
-  readonly purse?: Purse;
-  readonly review?: CopierReview;
-  /** Further sides, which followed the lock and which the establishment pays. */
-  readonly runOn?: Sides;
-  /** Time of the last page among them, ms since 1970. */
-  readonly at: number;
-  /**
-   * The job under which these pages are recorded in the ledger. It is assigned just before they are recorded.
-   * From then on, new pages are no longer merged with these.
-   */
-  readonly job?: { readonly id: JobId; readonly number: number };
-}
+const unbookedPages = z
+  .object({
+    user: storedText<UserId>().exactOptional(),
+    activity: z.string().exactOptional(),
+    purse: storedText<Purse>().exactOptional(),
+    review: storedText<CopierReview>().exactOptional(),
+    /** Further sides, which followed the lock and which the establishment pays. */
+    runOn: storedObject<Sides>().exactOptional(),
+    /** Time of the last page among them, ms since 1970. */
+    at: z.number(),
+    /**
+     * The job under which these pages are recorded in the ledger. It is assigned just before they are recorded.
+     * From then on, new pages are no longer merged with these.
+     */
+    job: z.object({ id: storedText<JobId>(), number: z.number() }).exactOptional(),
+  })
+  .and(storedObject<MadePages>({ service: z.string(), mono: z.number(), color: z.number() }));
+export type UnbookedPages = Stored<typeof unbookedPages>;
 
 /** A reading of the counters. `at` is in ms since 1970. */
-export interface CounterSnapshot {
-  readonly at: number;
-  readonly counts: Counts;
-}
+const counterSnapshot = z.object({
+  at: z.number(),
+  counts: storedObject<Counts>(),
+});
+export type CounterSnapshot = Stored<typeof counterSnapshot>;
 
 /** Records that the counters are not trusted because they went down or jumped. */
-export interface CounterDoubt {
+const counterDoubt = z.object({
   /** The last trusted reading. Counting resumes from it if the counters recover. */
-  readonly believed: CounterSnapshot;
+  believed: counterSnapshot,
   /** The first implausible counter values. */
-  readonly first: Counts;
+  first: storedObject<Counts>(),
   /**
    * Set if a user's session ended or a print job ran while the copier's counters were not trusted. The pages
    * counted in that time then cannot be attributed to a user.
    */
-  readonly isMixed?: true;
-}
+  isMixed: z.literal(true).exactOptional(),
+});
 
 /**
  * What this box keeps on disk about one copier, such as its last counter reading and the pages not yet
  * charged.
  */
-export interface CopierRecord {
-  readonly look?: CounterSnapshot;
-  readonly doubt?: CounterDoubt;
+const copierRecord = z.object({
+  look: counterSnapshot.exactOptional(),
+  doubt: counterDoubt.exactOptional(),
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
-  readonly printedAt?: number;
+  printedAt: z.number().exactOptional(),
   /** When the last scan ends that is no session's, such as one that a terminal started, in ms since 1970. */
-  readonly terminalScanUntil?: number;
-  readonly stall?: Stall | undefined;
+  terminalScanUntil: z.number().exactOptional(),
+  stall: storedObject<Stall>({ until: z.number() }).optional(),
   /**
    * The copier's `movedAt` (when another box last took over reading its counters), as it was when these
    * counters were read. If the copier has a different `movedAt` now, another box has read its counters in the
    * meantime.
    */
-  readonly movedAt?: number;
-  readonly visits: readonly CopierSession[];
+  movedAt: z.number().exactOptional(),
+  visits: z.array(storedObject<CopierSession>({ user: z.string(), from: z.number() })),
   /** Pages not yet booked, oldest first. */
-  readonly unbooked: readonly UnbookedPages[];
+  unbooked: z.array(unbookedPages),
   /** Each user's counters from the last imported user-code export. */
-  readonly codes?: Readonly<Record<UserId, Counts>>;
+  codes: storedObject<Record<UserId, Counts>>().exactOptional(),
   /** Hashes of the most recently imported exports, used to detect repeats. */
-  readonly files?: readonly string[];
-  readonly alarm?: { readonly at: number; readonly why: CounterAlarm };
-}
+  files: z.array(z.string()).exactOptional(),
+  alarm: z.object({ at: z.number(), why: storedText<CounterAlarm>() }).exactOptional(),
+});
+export type CopierRecord = Stored<typeof copierRecord>;
 
 /**
  * A copier's record as stored on disk. Readings that name their set of SNMP counters (layout) are stored
  * under `current`, where the second release of Quoin does not see them. That release reads different
  * counters. After a rollback to it, it would otherwise compare unrelated values and charge the difference.
  */
-interface StoredRecord extends CopierRecord {
-  readonly current?: Pick<CopierRecord, "look" | "doubt">;
-}
+const storedRecord = copierRecord.extend({
+  current: copierRecord.pick({ look: true, doubt: true }).exactOptional(),
+});
+type StoredRecord = Stored<typeof storedRecord>;
 
 function toStored(record: CopierRecord): StoredRecord {
   const { look, doubt, ...rest } = record;
@@ -132,11 +139,8 @@ export class CopierFile {
    * charged.
    */
   static open(path: string): CopierFile {
-    const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    return new CopierFile(
-      path,
-      text === undefined ? { visits: [], unbooked: [] } : fromStored(JSON.parse(text) as StoredRecord),
-    );
+    const stored = readJsonFileSync(path, storedRecord) ?? { visits: [], unbooked: [] };
+    return new CopierFile(path, fromStored(stored));
   }
 
   get record(): CopierRecord {

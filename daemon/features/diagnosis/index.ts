@@ -76,7 +76,7 @@ export function start(core: StartupCore, needs: DiagnosisNeeds): DiagnosisServic
     restores: backup.restores,
     nightlyBackups: backup.nightlyBackups,
     guard: core.guard,
-    testResults: openTestResults(data),
+    testResults: openTestResults(data, core.log),
     raftProgress: async () => engine.raftProgress?.().catch(() => undefined),
     status: watchStatus(core, needs),
     recentFindings: new RecentResults(),

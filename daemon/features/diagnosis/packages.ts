@@ -1,6 +1,7 @@
 // Lists the packages that are installed with the box, with their licences.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import { packagesFolder } from "#runtime/installation.ts";
 import type { PackageView } from "./routes/about.ts";
 
@@ -8,6 +9,17 @@ import type { PackageView } from "./routes/about.ts";
 const maxPackages = 2_000;
 /** Number of files read concurrently, kept low because a small box has other work to do. */
 const batchSize = 16;
+
+const lockFile = z.object({ packages: z.record(z.string(), z.object({ dev: z.boolean().optional() })) });
+const packageFile = z.object({
+  name: z.string().optional(),
+  version: z.string().optional(),
+  /** Older packages give the licence as an object. */
+  license: z
+    .string()
+    .or(z.object({ type: z.string() }))
+    .optional(),
+});
 
 /**
  * Lists the installed packages by name, without development dependencies. The packages used by the web pages
@@ -32,10 +44,8 @@ export async function listInstalledPackages(from = packagesFolder): Promise<Pack
  * record.
  */
 async function listPackageDirectories(directory: string): Promise<string[]> {
-  const text = await readFile(join(directory, "node_modules/.package-lock.json"), "utf8").catch(
-    () => '{"packages":{}}',
-  );
-  const { packages } = JSON.parse(text) as { packages: Record<string, { dev?: boolean }> };
+  const lock = join(directory, "node_modules/.package-lock.json");
+  const { packages = {} } = (await readDispensableFile(lock, lockFile)) ?? {};
   return Object.entries(packages).flatMap(([path, { dev }]) => (dev ? [] : [join(directory, path)]));
 }
 
@@ -44,19 +54,8 @@ async function listPackageDirectories(directory: string): Promise<string[]> {
  * for another platform.
  */
 async function readPackageInfo(directory: string): Promise<PackageView | undefined> {
-  const text = await readFile(join(directory, "package.json"), "utf8").catch(() => undefined);
-  if (text === undefined) return undefined;
-  const { name, version, license } = JSON.parse(text) as {
-    name?: unknown;
-    version?: unknown;
-    license?: unknown;
-  };
-  // Older packages give the licence as an object with a `type`.
-  const licenseName =
-    typeof license === "object" && license !== null && "type" in license ? license.type : license;
-  return {
-    name: String(name ?? ""),
-    version: String(version ?? ""),
-    license: typeof licenseName === "string" ? licenseName : "",
-  };
+  const info = await readDispensableFile(join(directory, "package.json"), packageFile);
+  if (!info) return undefined;
+  const { name = "", version = "", license } = info;
+  return { name, version, license: typeof license === "string" ? license : (license?.type ?? "") };
 }

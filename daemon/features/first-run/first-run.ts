@@ -1,9 +1,12 @@
 // Saves the progress of the first-run wizard in a file, so that the wizard resumes after a reload or restart.
 // The wizard starts when the box gets its first administrator, and never after a backup is restored.
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { LoginKeeper } from "#domain/people/erasure.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
 /**
  * The places at which the wizard can resume, in order. The console shows `network` as a part of `place`, and
@@ -22,14 +25,14 @@ export const firstRunSteps = [
   "mail",
   "ready",
 ] as const;
-export type FirstRunStep = (typeof firstRunSteps)[number];
 
-export interface FirstRunState {
-  readonly step: FirstRunStep;
+const firstRunState = z.object({
+  step: z.enum(firstRunSteps),
   /** The names of the printer and the user created in the wizard. */
-  readonly printer?: string;
-  readonly person?: string;
-}
+  printer: z.string().exactOptional(),
+  person: z.string().exactOptional(),
+});
+export type FirstRunState = Stored<typeof firstRunState>;
 
 export interface FirstRun extends LoginKeeper {
   /** The current progress, or undefined if the wizard is finished or was never started. */
@@ -41,9 +44,9 @@ export interface FirstRun extends LoginKeeper {
 }
 
 /** Loads the first-run wizard's progress from the data directory. The saved step only ever moves forward. */
-export async function openFirstRun(data: string): Promise<FirstRun> {
+export async function openFirstRun(data: string, log?: Log): Promise<FirstRun> {
   const file = join(data, "first-run.json");
-  let state = readState(await readFile(file, "utf8").catch(() => ""));
+  let state = await readDispensableFile(file, firstRunState, log);
   let last = Promise.resolve();
   /** Serialise the writes, because two browsers may be using the wizard. */
   const save = (next: FirstRunState | undefined): Promise<void> => {
@@ -69,19 +72,4 @@ export async function openFirstRun(data: string): Promise<FirstRun> {
       await save(rest);
     },
   };
-}
-
-function readState(text: string): FirstRunState | undefined {
-  try {
-    const { step, printer, person } = JSON.parse(text) as Partial<FirstRunState>;
-    const known = firstRunSteps.find((each) => each === step);
-    if (known === undefined) return undefined;
-    return {
-      step: known,
-      ...(typeof printer === "string" ? { printer } : {}),
-      ...(typeof person === "string" ? { person } : {}),
-    };
-  } catch {
-    return undefined;
-  }
 }

@@ -16,7 +16,7 @@ export async function start(core: StartupCore, needs: FirstRunNeeds): Promise<Fi
   return {
     ...needs,
     setup: await openSetup(core),
-    firstRun: await openFirstRun(core.data),
+    firstRun: await openFirstRun(core.data, core.log),
     refundTest: await openTestRefunds(core),
     async *testDocument() {
       yield buildCalibrationPdf("Quoin");

@@ -1,7 +1,7 @@
 // Refunds the wizard's test prints once they have ended. They are noted in a file, since neither the browser nor this
 // process need still be there by then.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { StartupCore } from "#core.ts";
 import type { JobId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
@@ -10,13 +10,15 @@ import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { refundJob } from "#features/credit/index.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
-interface DueRefund {
-  readonly job: JobId;
-  readonly reason: string;
-  readonly at: number;
-}
+const dueRefund = z.object({
+  job: storedText<JobId>(),
+  reason: z.string(),
+  at: z.number(),
+});
+type DueRefund = Stored<typeof dueRefund>;
 
 const checkIntervalMs = 1_000;
 /** A job can vanish without an end, as when a backup is restored. */
@@ -25,11 +27,7 @@ const giveUpMs = 7 * dayMs;
 /** Returns the function that notes a test print. */
 export async function openTestRefunds(core: StartupCore): Promise<(refund: DueRefund) => Promise<void>> {
   const file = join(core.data, "test-prints.json");
-  const due = new Set<DueRefund>(
-    await readFile(file, "utf8")
-      .then(JSON.parse)
-      .catch(() => []),
-  );
+  const due = new Set(await readDispensableFile(file, z.array(dueRefund), core.log));
   let timer: ScheduledTask | undefined;
   let saving = Promise.resolve();
   const save = (): Promise<void> => {

@@ -1,6 +1,5 @@
 // Remembers who sent jobs to this box without TLS, so that an administrator knows when plain IPP can be
 // closed. Users are stored by id only, and their entries are deleted when their account is closed or erased.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
@@ -11,6 +10,7 @@ import type { JobSource, Sender } from "#domain/jobs/job.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 
 /** The list keeps this many senders, those who printed last. */
@@ -21,7 +21,7 @@ const saveIntervalMs = 60_000;
 
 const plainSender = z.object({
   address: z.string(),
-  user: z.custom<UserId>((id) => typeof id === "string").exactOptional(),
+  user: storedText<UserId>().exactOptional(),
   protocol: z.string(),
   /** The queue of the last job. */
   queue: z.string(),
@@ -54,7 +54,7 @@ export class PlainSenders {
   #since: number;
   #isChanged: boolean;
 
-  private constructor(parts: PlainSendersParts, stored: z.output<typeof storedList> | undefined) {
+  private constructor(parts: PlainSendersParts, stored: Stored<typeof storedList> | undefined) {
     this.#parts = parts;
     this.#senders = new Map(stored?.senders.map((sender) => [keyOf(sender), sender]));
     this.#since = stored?.since ?? parts.clock.now();
@@ -64,10 +64,7 @@ export class PlainSenders {
 
   /** Loads the list. If its file is missing or damaged, the list begins now. */
   static async open(parts: PlainSendersParts): Promise<PlainSenders> {
-    const stored = await readFile(fileOf(parts.data), "utf8")
-      .then((text) => storedList.parse(JSON.parse(text)))
-      .catch(() => undefined);
-    return new PlainSenders(parts, stored);
+    return new PlainSenders(parts, await readDispensableFile(fileOf(parts.data), storedList, parts.log));
   }
 
   /** The time from which the list is complete, in ms since 1970. */

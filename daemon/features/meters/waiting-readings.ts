@@ -1,9 +1,11 @@
 // Keeps on disk the readings that the cluster has not taken yet, because this box is cut off.
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { Core } from "#core.ts";
 import { isSoundReading, type MeterReading } from "#domain/printers/meter-reading.ts";
-import { isMissing, replaceFile } from "#runtime/files.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, storedObject } from "#runtime/formats/json-file.ts";
 
 /** Twenty printers for a hundred days. */
 export const maxWaitingReadings = 2_000;
@@ -14,13 +16,8 @@ export async function loadWaitingReadings({
   data,
   log,
 }: Pick<Core, "data" | "log">): Promise<MeterReading[]> {
-  try {
-    return (JSON.parse(await readFile(fileOf(data), "utf8")) as MeterReading[]).filter(isSoundReading);
-  } catch (error) {
-    if (!isMissing(error))
-      log.warn("the meter readings that waited for the cluster cannot be read", { error });
-    return [];
-  }
+  const reading = storedObject<MeterReading>({ printer: z.string(), day: z.string(), at: z.number() });
+  return (await readDispensableFile(fileOf(data), z.array(reading), log))?.filter(isSoundReading) ?? [];
 }
 
 export const saveWaitingReadings = (data: string, readings: readonly MeterReading[]): Promise<void> =>

@@ -3,11 +3,14 @@
 // between, so that a mistake cannot make the box unreachable.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { isSameSecret } from "#runtime/crypto/same-secret.ts";
+import { isLastingDamage } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readJsonFile } from "#runtime/formats/json-file.ts";
 import {
   formatLinkFile,
   formatTimeFile,
@@ -27,10 +30,7 @@ export const confirmDhcpAddressMs = 5 * 60_000;
 const pendingFile = "quoin-pending.json";
 
 /** A change awaiting confirmation. `before` is the previous file content, for the rollback. */
-interface PendingChange {
-  readonly token: string;
-  readonly before: string | undefined;
-}
+const pendingChange = z.object({ token: z.string(), before: z.string().optional() });
 
 /** The result of changing the network settings. */
 export interface AppliedNetwork {
@@ -67,7 +67,10 @@ export async function openNetwork({ directory, clock, random, log }: NetworkPart
   const path = (name: string): string => join(directory, name);
   const readOptional = (name: string): Promise<string | undefined> =>
     readFile(path(name), "utf8").catch(() => undefined);
-  let pending = await readPending(path(pendingFile));
+  // A damaged file still shows that a change was not confirmed.
+  let pending = await readJsonFile(path(pendingFile), pendingChange).catch((error: unknown) =>
+    isLastingDamage(error) ? { token: "", before: undefined } : undefined,
+  );
   let cancel = (): void => {};
 
   const rollBack = async (): Promise<void> => {
@@ -132,14 +135,3 @@ const fixedNetwork: Network = {
   confirm: async () => refuse("network-not-pending"),
   stop: () => undefined,
 };
-
-async function readPending(path: string): Promise<PendingChange | undefined> {
-  const text = await readFile(path, "utf8").catch(() => undefined);
-  if (text === undefined) return undefined;
-  try {
-    const { token, before } = JSON.parse(text) as Partial<PendingChange>;
-    return { token: String(token), before: typeof before === "string" ? before : undefined };
-  } catch {
-    return { token: "", before: undefined };
-  }
-}

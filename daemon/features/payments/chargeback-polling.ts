@@ -1,9 +1,11 @@
 // Polls providers for refunds and chargebacks for 13 months after each payment, because a box that is not
 // reachable from the internet gets no notifications.
+import { z } from "zod";
 import { type PaymentId, paymentPrefixAt } from "#domain/ids.ts";
 import { type Payment, reversalWindowMs } from "#domain/money/payment.ts";
 import { dayMs, weekMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
+import { type Stored, storedText } from "#runtime/formats/json-file.ts";
 import type { Bookkeeper } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import type { PaymentReportLog } from "./report-log.ts";
@@ -22,12 +24,12 @@ interface ReviewParts {
  * How far the checks for refunds and chargebacks have got. It is saved to disk, so that checks missed while
  * the box was off are made up later.
  */
-interface ReviewProgress {
+const reviewProgress = z.object({
   /** Every check for refunds and chargebacks that was due up to this time (ms since 1970) has been made. */
-  readonly until: number;
+  until: z.number(),
   /** Payments whose check failed and is to be retried. */
-  readonly again: readonly PaymentId[];
-}
+  again: z.array(storedText<PaymentId>()),
+});
 
 const weeklyForMs = 27 * weekMs;
 /** The most concurrent status requests. */
@@ -70,7 +72,7 @@ export function dueReviewRanges(
 export async function reviewPayments(parts: ReviewParts): Promise<void> {
   const { records, reportLog, clock, isStopped } = parts;
   const now = clock.now();
-  const before = await reportLog.readNote<ReviewProgress>("review");
+  const before = await reportLog.readNote("review", reviewProgress);
   const since = before && before.until <= now ? before.until : now - weekMs;
   const retried = new Set(before?.again);
   const retryIds = await checkPayments(
@@ -86,7 +88,7 @@ export async function reviewPayments(parts: ReviewParts): Promise<void> {
   await reportLog.writeNote("review", {
     until: now,
     again: retryIds.slice(-maxRetries),
-  } satisfies ReviewProgress);
+  } satisfies Stored<typeof reviewProgress>);
 }
 
 /** Checks the payments and returns the ids of those that failed and are worth retrying. */

@@ -1,9 +1,11 @@
 // Keeps each acknowledged payment notification on disk until it is booked or recorded as a problem for an
 // administrator, because providers never resend some notifications. They are stored encrypted, since they
 // name the payer.
+import { z } from "zod";
 import type { ContractName } from "#domain/ids.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
+import { parseJsonFile, storedObject } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type Random, uuidv7 } from "#runtime/random.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
@@ -36,6 +38,11 @@ export interface StoredNotification extends InboxEntry, Partial<PaymentNotificat
   /** The original notification, encrypted. Earlier versions stored its fields unencrypted instead. */
   readonly sealed?: string;
 }
+const storedNotification = storedObject<StoredNotification>({
+  id: z.string(),
+  at: z.number(),
+  contract: z.string(),
+});
 
 export interface InboxBacklog {
   /** How many payment notifications have waited too long to be processed (`overdueMs`) or cannot be read. */
@@ -137,7 +144,7 @@ export class NotificationInbox {
     const { log } = this.#parts;
     for (const name of (await this.#folder.names()).filter((each) => each.endsWith(".json")))
       try {
-        this.#add(JSON.parse(await this.#folder.read(name)) as StoredNotification);
+        this.#add(parseJsonFile(name, await this.#folder.read(name), storedNotification));
       } catch (error) {
         this.#damaged += 1;
         log.error("a payment notification cannot be read", { file: name, error });

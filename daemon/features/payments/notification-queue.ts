@@ -1,6 +1,7 @@
 // Receives notifications from payment providers and processes them, on this box or through a voting box. Once
 // acknowledged, a notification stays in the inbox until it is booked, recorded as a problem for an
 // administrator (a finding), or proven forged.
+import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
 import type { ContractName } from "#domain/ids.ts";
@@ -125,7 +126,7 @@ export class PaymentNotifications {
   async replayLog(): Promise<void> {
     const { accounting, inbox, reportLog } = this.#parts;
     const incarnation = accounting.query({ name: "incarnation" });
-    this.#replayed ??= (await reportLog.readNote<string>("incarnation")) ?? "";
+    this.#replayed ??= (await reportLog.readNote("incarnation", z.string())) ?? "";
     if (this.#replayed === incarnation) return;
     this.#entriesToReplay ??= await this.#findLost();
     for (let entry = this.#entriesToReplay.at(-1); entry; entry = this.#entriesToReplay.at(-1)) {

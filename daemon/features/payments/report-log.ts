@@ -1,9 +1,11 @@
 // A log of what payment providers reported to this box. Restoring a backup does not replace it, so payments
 // lost in the restore can be booked again. It holds ids and amounts but no names.
+import type { z } from "zod";
 import type { ContractName } from "#domain/ids.ts";
 import { type Payment, type PaymentReport, reversalWindowMs } from "#domain/money/payment.ts";
 import type { NewPaymentFinding } from "#domain/money/payment-finding.ts";
 import { type Clock, dateOf } from "#runtime/clock.ts";
+import { parseJsonFile } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
 
@@ -77,8 +79,11 @@ export class PaymentReportLog {
   }
 
   /** Reads a small JSON note stored next to the log. Returns undefined if it is missing or damaged. */
-  async readNote<T>(name: string): Promise<T | undefined> {
-    return parseLine<T>(await this.#folder.read(`${name}.json`).catch(() => ""));
+  readNote<Schema extends z.ZodType>(name: string, schema: Schema): Promise<z.input<Schema> | undefined> {
+    return this.#folder
+      .read(`${name}.json`)
+      .then((text) => parseJsonFile(`${name}.json`, text, schema))
+      .catch(() => undefined);
   }
 
   async writeNote(name: string, note: unknown): Promise<void> {
@@ -90,9 +95,9 @@ export class PaymentReportLog {
   }
 }
 
-function parseLine<T = LoggedReport | Withdrawal>(line: string): T | undefined {
+function parseLine(line: string): LoggedReport | Withdrawal | undefined {
   try {
-    return JSON.parse(line) as T;
+    return JSON.parse(line);
   } catch {
     return undefined;
   }

@@ -2,42 +2,46 @@
 // restored. Only root can read it, since device URIs may contain passwords.
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ignoreMissing, replaceFile } from "#runtime/files.ts";
+import { z } from "zod";
+import { replaceFile } from "#runtime/files.ts";
+import { readJsonFile, type Stored } from "#runtime/formats/json-file.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 /** A CUPS queue that has been redirected to print through a Quoin box, or is about to be. */
-export interface RedirectedQueue {
+const redirectedQueue = z.object({
   /** The queue's original device URI, including any password. */
-  readonly device: string;
+  device: z.string(),
   /** The queue and printer at the box. Absent if the queue's pages are only counted. */
-  readonly queue?: string;
-  readonly printer?: string;
+  queue: z.string().exactOptional(),
+  printer: z.string().exactOptional(),
   /** Set if the box's printer was created for this queue. */
-  readonly ownPrinter?: true;
+  ownPrinter: z.literal(true).exactOptional(),
   /**
    * Set if the driver was replaced: "kept" if the original is saved next to this record, "none" if the queue
    * had no driver.
    */
-  readonly driver?: "kept" | "none";
+  driver: z.enum(["kept", "none"]).exactOptional(),
   /** Set while the queue is paused for changing its device and driver. */
-  readonly paused?: true;
-}
+  paused: z.literal(true).exactOptional(),
+});
+export type RedirectedQueue = Stored<typeof redirectedQueue>;
 
 /** A CUPS class that has been redirected to a printer pool on a box, or is about to be. */
-export interface RedirectedClass {
+const redirectedClass = z.object({
   /** The class's original members, in order. */
-  readonly members: readonly string[];
+  members: z.array(z.string()),
   /** The CUPS queue that replaced the members and forwards to the pool. */
-  readonly forwarder: string;
+  forwarder: z.string(),
   /** The name of the box's queue for the printer pool that replaces the CUPS class. */
-  readonly queue: string;
+  queue: z.string(),
   /** Members that were redirected only because of this class, and are restored with it. */
-  readonly brought: readonly string[];
-}
+  brought: z.array(z.string()),
+});
+export type RedirectedClass = Stored<typeof redirectedClass>;
 
-async function readEntries<T>(file: string): Promise<Map<string, T>> {
-  const text = await readFile(file, "utf8").catch(ignoreMissing);
-  return new Map(Object.entries(JSON.parse(text ?? "{}") as Record<string, T>));
+async function readEntries<Entry>(file: string, entry: z.ZodType<Entry, Entry>) {
+  const entries = await readJsonFile(file, z.record(z.string(), entry), "Put it back from a backup");
+  return new Map(Object.entries(entries ?? {}));
 }
 
 export class RedirectRecord {
@@ -63,12 +67,9 @@ export class RedirectRecord {
    * directory, such as /etc/cups.
    */
   static async open(cups: string): Promise<RedirectRecord> {
-    const queues = await readEntries<RedirectedQueue>(join(cups, "quoin/queues.json"));
-    return new RedirectRecord(
-      cups,
-      queues,
-      await readEntries<RedirectedClass>(join(cups, "quoin/classes.json")),
-    );
+    const queues = await readEntries(join(cups, "quoin/queues.json"), redirectedQueue);
+    const classes = await readEntries(join(cups, "quoin/classes.json"), redirectedClass);
+    return new RedirectRecord(cups, queues, classes);
   }
 
   get queues(): ReadonlyMap<string, RedirectedQueue> {

@@ -1,26 +1,25 @@
 // Tracks the backup files that this box wrote, in order to keep the list of erased users next to them and to
 // delete old ones.
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { z } from "zod";
 import { recoveryKeyPath } from "#domain/boxes/backup.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { type ErasedList, saveErasedList } from "./erasing.ts";
 
-interface WrittenBackup {
-  readonly file: string;
+const writtenBackup = z.object({
+  file: z.string(),
   /** When the backup was made, in ms since 1970. */
-  readonly madeAt: number;
-}
+  madeAt: z.number(),
+});
+type WrittenBackup = Stored<typeof writtenBackup>;
 
 const listFileIn = (data: string): string => join(data, "backups.json");
 
-async function readBackupList(data: string): Promise<readonly WrittenBackup[]> {
-  try {
-    return JSON.parse(await readFile(listFileIn(data), "utf8")) as readonly WrittenBackup[];
-  } catch {
-    return [];
-  }
-}
+const readBackupList = async (data: string, log?: Pick<Log, "warn">): Promise<readonly WrittenBackup[]> =>
+  (await readDispensableFile(listFileIn(data), z.array(writtenBackup), log)) ?? [];
 
 /**
  * Adds a backup file to this box's list of backups, replacing any earlier entry for the same file. Also
@@ -44,8 +43,12 @@ export async function forgetBackup(data: string, file: string): Promise<void> {
  * Deletes backups made before `until`, except the newest, and returns their paths. Files on an unavailable
  * disk are deleted on a later call.
  */
-export async function expireBackups(data: string, until: number): Promise<readonly string[]> {
-  const backups = (await readBackupList(data)).toSorted((a, b) => a.madeAt - b.madeAt);
+export async function expireBackups(
+  data: string,
+  until: number,
+  log?: Pick<Log, "warn">,
+): Promise<readonly string[]> {
+  const backups = (await readBackupList(data, log)).toSorted((a, b) => a.madeAt - b.madeAt);
   const expired = backups.slice(0, -1).filter(({ madeAt }) => madeAt < until);
   const deleted: string[] = [];
   for (const { file } of expired) {

@@ -1,7 +1,7 @@
 // Erases a user's personal data from the state, and repeats erasures that were undone by restoring an older
 // backup.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
 import { hashUserIdentifiers } from "#books/index.ts";
 import type { Core } from "#core.ts";
@@ -16,6 +16,7 @@ import { listIdentifiers, type User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { closeForErasure } from "#features/people/index.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import { listComputerNames, listUntaggedAddresses } from "./other-names.ts";
 import { judgeSpellings } from "./spellings.ts";
@@ -123,18 +124,13 @@ export const refundRequestsOf = (
 /** The file that lists erased users, by id only. It is kept in the data directory and next to backups. */
 export const erasedListFileName = "erased.json";
 
-export type ErasedList = readonly { readonly user: UserId; readonly at: number }[];
+const erasedUser = z.object({ user: storedText<UserId>(), at: z.number() });
+export type ErasedList = readonly Stored<typeof erasedUser>[];
 
-/** Reads the list of erased users in a directory. A missing or damaged file is an empty list. */
-export async function readErasedList(directory: string): Promise<ErasedList> {
-  try {
-    const list = JSON.parse(await readFile(join(directory, erasedListFileName), "utf8")) as ErasedList;
-    return Array.isArray(list)
-      ? list.filter(({ user, at }) => typeof user === "string" && typeof at === "number")
-      : [];
-  } catch {
-    return [];
-  }
+/** Reads the list of erased users in a directory. A damaged entry does not undo the other erasures. */
+export async function readErasedList(directory: string, log?: Core["log"]): Promise<ErasedList> {
+  const list = await readDispensableFile(join(directory, erasedListFileName), z.array(z.unknown()), log);
+  return list?.flatMap((entry) => erasedUser.safeParse(entry).data ?? []) ?? [];
 }
 
 const enqueue = createSerialQueue();
@@ -169,7 +165,7 @@ interface RepeatParts extends Pick<Core, "data" | "log"> {
 /** Erases again the users who reappeared because the state was restored from an older backup. */
 export async function repeatErasures({ data, box, accounting, log }: RepeatParts): Promise<void> {
   const by: Actor = { kind: "box", name: box };
-  for (const { user: id, at } of await readErasedList(data)) {
+  for (const { user: id, at } of await readErasedList(data, log)) {
     const user = accounting.query({ name: "user", id });
     if (!user || user.login === "" || (user.erasedAt ?? Number.NEGATIVE_INFINITY) >= at) continue;
     const { own = 0, debt = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};

@@ -1,8 +1,8 @@
 // Deletes expired personal data. Every box cleans its own ledger, memory, log and files; one box also cleans
 // the replicated state.
 
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { BoxAccounting } from "#accounting.ts";
 import { type Books, ErasedPeople, withoutDueData, withPassedLogins } from "#books/index.ts";
 import type { Core } from "#core.ts";
@@ -12,6 +12,7 @@ import { daysAfter, daysAgo } from "#domain/people/personal-data-retention.ts";
 import { yieldToEventLoop } from "#runtime/event-loop.ts";
 import { isFault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import type { LogFiles } from "#runtime/logs/log-files.ts";
 import { parseLogLine } from "#runtime/logs/log-line.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
@@ -182,7 +183,7 @@ export class PrivacyUpkeep {
     const before = { formerData: daysAgo(now, retention.backups), imports: daysAgo(now, retention.titles) };
     const leftovers = await deleteLeftovers(data, before);
     await this.#parts.forgetJournal(before.formerData);
-    const backups = await expireBackups(data, before.formerData);
+    const backups = await expireBackups(data, before.formerData, this.#parts.log);
     await this.#parts.forgetInFiles(fromAnyTime, undatedAt);
     if (this.#parts.mayTrim() && erasures.length > 0) {
       await eraseFromState(accounting, fromAnyTime, undatedAt);
@@ -242,14 +243,14 @@ export class PrivacyUpkeep {
    */
   async #compactIfDue(now: number, erasedAt: number): Promise<void> {
     const file = join(this.#parts.data, "privacy.json");
-    const text = await readFile(file, "utf8").catch(() => "{}");
-    const { rewrittenAt = erasedAt === 0 ? now : 0 } = JSON.parse(text) as { rewrittenAt?: number };
+    const saved = await readDispensableFile(file, z.object({ rewrittenAt: z.number() }), this.#parts.log);
+    const rewrittenAt = saved?.rewrittenAt ?? (erasedAt === 0 ? now : 0);
     const isSince = (at: number): boolean => rewrittenAt <= at && at <= now;
     const isDue =
       Math.abs(now - rewrittenAt) >= rewriteEveryMs ||
       (erasedAt > 0 &&
         [0, secondRunDelayMs / 2, outcomeRetentionMs].some((delay) => isSince(erasedAt + delay)));
     if (isDue && rewrittenAt !== now) await this.#parts.rewriteState();
-    if (isDue || text === "{}") await replaceFile(file, JSON.stringify({ rewrittenAt: now }));
+    if (isDue || !saved) await replaceFile(file, JSON.stringify({ rewrittenAt: now }));
   }
 }

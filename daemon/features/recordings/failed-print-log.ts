@@ -1,12 +1,13 @@
 // Keeps the exchanges of the last prints that failed at each printer's address, one file each. The exchange of
 // a print that succeeds stays in memory, and ends with it.
-import { readdir, readFile, rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { StartupCore } from "#core.ts";
 import { dayMs, hourMs } from "#domain/time-units.ts";
 import type { PrintOrder } from "#printing/printers/drivers/driver-interface.ts";
 import type { WatchedPrint } from "#printing/printers/print-watcher.ts";
 import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import { type FailedPrint, failedPrint } from "./file-format.ts";
 import { type FollowedPrinter, followPrint } from "./followed-print.ts";
@@ -49,12 +50,8 @@ export class FailedPrintLog {
         (name) =>
           name.startsWith(hashAddress(address)) && (withCalibrations || !name.includes("calibration")),
       )
-      .map((name) =>
-        readFile(join(this.#directory, name), "utf8")
-          .then((text) => [failedPrint.parse(JSON.parse(text))])
-          .catch(() => []),
-      );
-    return (await Promise.all(prints)).flat();
+      .map((name) => readDispensableFile(join(this.#directory, name), failedPrint, this.#parts.log));
+    return (await Promise.all(prints)).flatMap((print) => print ?? []);
   }
 
   async close(): Promise<void> {

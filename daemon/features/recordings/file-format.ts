@@ -21,7 +21,7 @@ export interface RecordedAttributes {
   [name: string]: RecordedValue[];
 }
 
-const ippAttributes: z.ZodType<RecordedAttributes> = z.lazy(() =>
+const ippAttributes: z.ZodType<RecordedAttributes, RecordedAttributes> = z.lazy(() =>
   z.record(z.string(), z.array(z.tuple([z.int(), z.union([ippScalar, ippAttributes])]))),
 );
 

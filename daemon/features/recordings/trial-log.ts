@@ -2,7 +2,6 @@
 // that failed is kept too, because it shows the counters that the box should have read.
 
 import { createHash } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { defined } from "#domain/defined.ts";
@@ -10,6 +9,7 @@ import { trialParts } from "#domain/printers/copier.ts";
 import type { AccessParts } from "#printing/printers/snmp/accesses.ts";
 import type { TrialWatcher, WatchedTrial } from "#printing/printers/trial-watcher.ts";
 import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type SnmpTarget, type SnmpWalk, walkDevice } from "./snmp-walk.ts";
 
@@ -73,11 +73,9 @@ export class TrialLog implements TrialWatcher {
   async list(address: string): Promise<LoggedTrial[]> {
     await this.#written;
     const trials = kinds.map((part) =>
-      readFile(this.#pathOf(address, part), "utf8")
-        .then((text) => [loggedTrial.parse(JSON.parse(text))])
-        .catch(() => []),
+      readDispensableFile(this.#pathOf(address, part), loggedTrial, this.#parts.log),
     );
-    return (await Promise.all(trials)).flat();
+    return (await Promise.all(trials)).flatMap((trial) => trial ?? []);
   }
 
   async close(): Promise<void> {

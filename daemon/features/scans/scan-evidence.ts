@@ -1,13 +1,14 @@
 // Gathers what `findScanOwner` decides by. Sign-ins beside scanners and the lags of earlier scans are kept in a
 // file, because a restart is what makes scans late.
-import { readFile } from "node:fs/promises";
+import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import type { ScannerName, TerminalName, UserId } from "#domain/ids.ts";
 import type { Scanner } from "#domain/jobs/scans/scan.ts";
 import { maxScanRecipients } from "#domain/jobs/scans/scan-preferences.ts";
 import { panelPlaceOf } from "#domain/printers/copier-panel.ts";
-import { type BackgroundFile, ignoreMissing, writeBehind } from "#runtime/files.ts";
+import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedObject, storedText } from "#runtime/formats/json-file.ts";
 import { sessionRetentionMs, type TerminalSessionLog } from "#terminals/terminal-session-log.ts";
 import { findScanOwner, type ScannerSession, type ScanVerdict } from "./rules/scan-owner.ts";
 import { findSignInBox, isCopierLocked, isUserGone, listScanners, listUsersAt } from "./scanners.ts";
@@ -32,11 +33,12 @@ export interface ScannerSignIn extends ScannerSession {
   readonly scanner: ScannerName;
 }
 
-interface SavedEvidence {
-  readonly at: number;
-  readonly signIns: readonly ScannerSignIn[];
-  readonly lags?: readonly (readonly [ScannerName, readonly number[]])[];
-}
+const savedEvidence = z.object({
+  at: z.number(),
+  signIns: z.array(storedObject<ScannerSignIn>({ scanner: z.string(), from: z.number() })),
+  lags: z.array(z.tuple([storedText<ScannerName>(), z.array(z.number())])).exactOptional(),
+});
+type SavedEvidence = Stored<typeof savedEvidence>;
 
 /** A clock that was ahead is believed again after this many scans. */
 const maxLags = 10;
@@ -66,10 +68,7 @@ export class ScanEvidenceLog {
   }
 
   static async open(parts: ScanEvidenceParts, path: string): Promise<ScanEvidenceLog> {
-    const saved = await readFile(path, "utf8")
-      .then((text) => JSON.parse(text) as SavedEvidence, ignoreMissing)
-      .catch((error: unknown) => void parts.log.warn("sign-ins at scanners cannot be read", { error }));
-    return new ScanEvidenceLog(parts, path, Array.isArray(saved?.signIns) ? saved : undefined);
+    return new ScanEvidenceLog(parts, path, await readDispensableFile(path, savedEvidence, parts.log));
   }
 
   async close(): Promise<void> {

@@ -26,6 +26,7 @@ export interface PasswordDirectories {
 }
 
 interface DirectoryPasswordsParts extends Pick<Core, "clock" | "random" | "data"> {
+  readonly log?: Core["log"];
   readonly directories: PasswordDirectories;
   readonly secrets: Pick<Secrets, "hashSecret" | "verifySecret" | "tokenHash">;
 }
@@ -57,7 +58,7 @@ export class DirectoryPasswords {
   }
 
   static async open(parts: DirectoryPasswordsParts): Promise<DirectoryPasswords> {
-    return new DirectoryPasswords(parts, await RememberedPasswords.open(parts.data));
+    return new DirectoryPasswords(parts, await RememberedPasswords.open(parts.data, parts.log));
   }
 
   /**

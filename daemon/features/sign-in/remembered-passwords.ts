@@ -1,15 +1,20 @@
 // Keeps the hashes of directory passwords on disk. They are spread over files by the end of the user's id, so
 // that a sign-in rewrites one small file however many people there are.
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { UserId } from "#domain/ids.ts";
 import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
+import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
+import type { Log } from "#runtime/logs/log.ts";
 
-interface RememberedPassword {
-  readonly hash: string;
+const rememberedPassword = z.object({
+  hash: z.string(),
   /** When the directory last confirmed the password. */
-  readonly at: number;
-}
+  at: z.number(),
+});
+type RememberedPassword = Stored<typeof rememberedPassword>;
+const passwordsFile = z.record(z.string(), rememberedPassword);
 
 type Entry = [UserId, RememberedPassword];
 
@@ -26,17 +31,17 @@ export class RememberedPasswords {
     this.#folder = folder;
   }
 
-  static async open(data: string): Promise<RememberedPasswords> {
+  static async open(data: string, log?: Pick<Log, "warn">): Promise<RememberedPasswords> {
     const folder = join(data, "remembered-passwords");
     const remembered = new RememberedPasswords(folder);
     await mkdir(folder, { recursive: true, mode: 0o700 }).catch(ignoreFailure);
     for (const name of await readdir(folder).catch(() => []))
       if (name.endsWith(".json"))
-        for (const [user, password] of await readEntries(join(folder, name)))
+        for (const [user, password] of await readEntries(join(folder, name), log))
           remembered.#partOf(user).passwords.set(user, password);
     // Earlier releases keep all hashes in one file.
     const singleFile = `${folder}.json`;
-    for (const [user, password] of await readEntries(singleFile)) remembered.set(user, password);
+    for (const [user, password] of await readEntries(singleFile, log)) remembered.set(user, password);
     await remembered.written;
     await rm(singleFile, { force: true });
     return remembered;
@@ -83,10 +88,5 @@ const ignoreFailure = (): void => undefined;
 const save = ({ passwords, file }: Part): void =>
   file.write(() => JSON.stringify(Object.fromEntries(passwords)));
 
-async function readEntries(path: string): Promise<Entry[]> {
-  try {
-    return Object.entries(JSON.parse(await readFile(path, "utf8"))) as Entry[];
-  } catch {
-    return [];
-  }
-}
+const readEntries = async (path: string, log?: Pick<Log, "warn">): Promise<Entry[]> =>
+  Object.entries((await readDispensableFile(path, passwordsFile, log)) ?? {}) as Entry[];

@@ -13,6 +13,7 @@ import {
   type Slot,
 } from "#update-format/boot-choice.ts";
 import type { BundleHeader, Release } from "#update-format/bundle.ts";
+import { readRelease } from "./updater-requests.ts";
 
 const run = promisify(execFile);
 
@@ -33,10 +34,7 @@ export async function readRunningSystem(): Promise<{
 }> {
   const found = parseRunningSlot(await readFile("/proc/cmdline", "utf8"));
   if (found === undefined) throw new Error("this machine was not started from an image of Quoin");
-  return {
-    ...found,
-    release: JSON.parse(await readFile(join(systemFolder, "release.json"), "utf8")) as Release,
-  };
+  return { ...found, release: await readRelease(systemFolder) };
 }
 
 /** Loads the public keys that are trusted to sign updates. */

@@ -7,10 +7,12 @@ import { constants, existsSync } from "node:fs";
 import { open, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { z } from "zod";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { parseJsonFile, readJsonFile, type Stored, storedObject } from "#runtime/formats/json-file.ts";
 import { readBootId } from "#runtime/machine.ts";
 import { otherSlot, type Slot, withDefaultSlot, withTrialSlot } from "#update-format/boot-choice.ts";
 import { findReleaseProblem, maxUpdateHeaderBytes, openBundle } from "#update-format/bundle.ts";
@@ -31,6 +33,7 @@ import {
   type UpdateState,
   updateFolder,
   updateRequestFile,
+  updateState,
   updateStateFile,
 } from "./updater-requests.ts";
 
@@ -39,19 +42,17 @@ const clock = systemClock;
 /** Timeout of `quoin status`. Added to the longest trial, it stays within the ten minutes of quoin-trial.service. */
 const statusMs = 120_000;
 
-const commands = { install, trial, settle };
-const commandName = process.argv[2] ?? "";
-if (!Object.hasOwn(commands, commandName)) throw new Error(`updater: ${Object.keys(commands).join(", ")}`);
-await commands[commandName as keyof typeof commands]();
-
 /**
  * The state of an update while the newly installed system is being tested. `before` is the old system's
  * status, which the new one is compared with.
  */
-interface TrialState extends UpdateState {
-  readonly before: UpdateBaseline;
-  readonly trialMinutes: number;
-}
+const trialFile = updateState.extend({ before: storedObject<UpdateBaseline>(), trialMinutes: z.number() });
+type TrialState = Stored<typeof trialFile>;
+
+const commands = { install, trial, settle };
+const commandName = process.argv[2] ?? "";
+if (!Object.hasOwn(commands, commandName)) throw new Error(`updater: ${Object.keys(commands).join(", ")}`);
+await commands[commandName as keyof typeof commands]();
 
 async function writeState(state: UpdateState): Promise<void> {
   await replaceFile(updateStateFile, JSON.stringify(state));
@@ -162,7 +163,7 @@ async function installFrom({ file, trialMinutes }: UpdateRequest): Promise<Slot 
  */
 async function trial(): Promise<void> {
   const { slot } = await readRunningSystem();
-  const trialState = JSON.parse(await readFile(updateStateFile, "utf8")) as TrialState;
+  const trialState = parseJsonFile(updateStateFile, await readFile(updateStateFile), trialFile);
   const until = clock.monotonic() + trialState.trialMinutes * 60_000;
   for (;;) {
     const lacks = findTrialFailures(trialState.before, await readBoxStatus());
@@ -184,9 +185,7 @@ async function trial(): Promise<void> {
  * installation was interrupted.
  */
 async function settle(): Promise<void> {
-  const text = await readFile(updateStateFile, "utf8").catch(() => undefined);
-  if (text === undefined) return;
-  const { state, version, built, lacks } = JSON.parse(text) as UpdateState;
+  const { state, version, built, lacks } = (await readJsonFile(updateStateFile, updateState)) ?? {};
   // If the install request still exists, it will be carried out again.
   if (state === "writing" && existsSync(join(updateFolder, updateRequestFile))) return;
   if (state === "writing")

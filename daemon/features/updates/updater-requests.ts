@@ -1,5 +1,9 @@
 // The files through which the daemon and the root-owned updater communicate: the daemon's request and
 // the updater's status.
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { z } from "zod";
+import { parseJsonFile, type Stored, storedObject, storedText } from "#runtime/formats/json-file.ts";
 import { type BundleProblem, isOlderRelease, type Release } from "#update-format/bundle.ts";
 import type { TrialFailure } from "./boot-health-check.ts";
 
@@ -50,15 +54,22 @@ export function parseUpdateRequest(text: string): UpdateRequest {
   };
 }
 
-export interface UpdateState extends Partial<Release> {
-  readonly state: "writing" | "trying" | "installed" | "went-back" | "refused" | "failed";
+const release = z.object({ version: z.string(), built: z.number(), edition: z.string().exactOptional() });
+
+/** Reads the release of the image whose own files are in `folder`. */
+export const readRelease = async (folder: string): Promise<Release> =>
+  parseJsonFile("release.json", await readFile(join(folder, "release.json")), release);
+
+export const updateState = release.exactPartial().extend({
+  state: z.enum(["writing", "trying", "installed", "went-back", "refused", "failed"]),
   /** When this state was reached, in ms since 1970. */
-  readonly at: number;
-  readonly refused?: BundleProblem;
+  at: z.number(),
+  refused: storedText<BundleProblem>().exactOptional(),
   /** Why the update was rolled back. */
-  readonly lacks?: readonly TrialFailure[];
-  readonly problem?: string;
-}
+  lacks: z.array(storedObject<TrialFailure>()).exactOptional(),
+  problem: z.string().exactOptional(),
+});
+export type UpdateState = Stored<typeof updateState>;
 
 /**
  * Says whether to install an automatic update: only if it is newer than the running release and was not the

@@ -4,7 +4,9 @@ import { existsSync } from "node:fs";
 import { link, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Refusal, refuse } from "#domain/refusal.ts";
+import { isFault } from "#runtime/faults.ts";
 import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readJsonFile } from "#runtime/formats/json-file.ts";
 import { readBootId } from "#runtime/machine.ts";
 import { type BundleHeader, findReleaseProblem, type Release } from "#update-format/bundle.ts";
 import { listInnerDisks } from "./inner-disks.ts";
@@ -14,9 +16,11 @@ import {
   installationMark,
   type MachineAct,
   parseMachineRequest,
+  readRelease,
   type UpdateRequest,
   type UpdateState,
   updateRequestFile,
+  updateState,
   updateStateFile,
 } from "./updater-requests.ts";
 
@@ -65,10 +69,11 @@ export interface UpdateParts {
   readonly innerDisks?: Updates["innerDisks"];
 }
 
-async function readUpdateState(file: string): Promise<UpdateState | undefined> {
-  const text = await readFile(file, "utf8").catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text) as UpdateState);
-}
+/** The updater makes each new file readable only after it has written it. */
+const readUpdateState = (file: string): Promise<UpdateState | undefined> =>
+  readJsonFile(file, updateState).catch((error: unknown) =>
+    isFault(error) ? Promise.reject(error) : undefined,
+  );
 
 /** Says whether this machine runs a new system that the updater has not confirmed yet. */
 export const isOnTrial = async (): Promise<boolean> =>
@@ -86,9 +91,7 @@ export function openUpdates(parts: UpdateParts): Installer {
   let isReceiving = false;
   let isOrdering = false;
   const running = async (): Promise<Release | undefined> =>
-    directory === undefined
-      ? undefined
-      : (JSON.parse(await readFile(join(system, "release.json"), "utf8")) as Release);
+    directory === undefined ? undefined : readRelease(system);
   const state = (): Promise<UpdateState | undefined> => readUpdateState(stateFile);
   const check: Installer["check"] = async (file) =>
     checkUpdateFile(file, directory === undefined ? undefined : await readKeys(join(system, "update-keys")));

@@ -1,13 +1,15 @@
 // Measures how long each document has been kept in this box. While the daemon runs, it counts the machine's
 // uptime, which nobody can set, so a step of the clock makes no document older. The time during which the
 // daemon did not run is read from the calendar, if the clock was trusted before and is trusted again.
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { z } from "zod";
 import { clockToleranceMs, ownTrustOf } from "#domain/boxes/clock-trust.ts";
 import { defined } from "#domain/defined.ts";
 import { hourMs, minuteMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { ClockWatch } from "#runtime/clock-watch.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 
 export interface HoldTimesDeps {
@@ -22,17 +24,18 @@ export interface KeptDocument {
   readonly createdAt: number;
 }
 
-interface StoredHoldTimes {
-  readonly boot: string;
-  readonly up: number;
+const storedHoldTimes = z.object({
+  boot: z.string(),
+  up: z.number(),
   /** The time at which the documents had waited this long. Present only if the clock was trusted then. */
-  readonly at?: number;
-  readonly waited: Readonly<Record<string, number>>;
+  at: z.number().exactOptional(),
+  waited: z.record(z.string(), z.number().nonnegative()),
   /** The arrival dates that still wait for a trusted clock. */
-  readonly dates?: Readonly<Record<string, number>>;
+  dates: z.record(z.string(), z.number()).exactOptional(),
   /** Set if somebody stepped the clock while those dates waited. */
-  readonly wasStepped?: true;
-}
+  wasStepped: z.literal(true).exactOptional(),
+});
+type StoredHoldTimes = Stored<typeof storedHoldTimes>;
 
 /**
  * The file is saved hourly, because writes wear out the SD card, and at once when the clock's state changes.
@@ -78,12 +81,12 @@ export class HoldTimes {
 
   /**
    * Reads the file. Set `trustsDates` for documents that earlier releases expired by their arrival dates: if
-   * the file does not exist yet, those dates are used.
+   * the file does not exist yet, those dates are used. If it is damaged, all documents restart at 0, so they may
+   * stay longer but are never destroyed early.
    */
   static async open(deps: HoldTimesDeps, file: string, { trustsDates = false } = {}): Promise<HoldTimes> {
-    const text = await readFile(file, "utf8").catch(() => undefined);
-    const isDated = text === undefined && trustsDates;
-    return new HoldTimes(deps, file, isDated ? { ...emptyHoldTimes, at: 0 } : parseHoldTimes(text ?? ""));
+    const fresh = trustsDates && !existsSync(file) ? { ...emptyHoldTimes, at: 0 } : emptyHoldTimes;
+    return new HoldTimes(deps, file, (await readDispensableFile(file, storedHoldTimes, deps.log)) ?? fresh);
   }
 
   /**
@@ -169,24 +172,5 @@ export class HoldTimes {
       if (waited !== undefined && isTrusted)
         this.#waited.set(id, Math.max(waited, this.#deps.clock.now() - date));
     }
-  }
-}
-
-/**
- * Parses the saved file. If it is missing or damaged, all documents restart at 0, so they may stay longer but
- * are never destroyed early.
- */
-function parseHoldTimes(text: string): StoredHoldTimes {
-  try {
-    const { boot, up, at, waited, dates = {}, wasStepped } = JSON.parse(text) as StoredHoldTimes;
-    const isValid =
-      typeof boot === "string" &&
-      [up, at ?? 0, ...Object.values(dates)].every(Number.isFinite) &&
-      Object.values(waited).every((ms) => Number.isFinite(ms) && ms >= 0);
-    return isValid
-      ? { boot, up, waited, dates, ...defined({ at: at ?? undefined, wasStepped }) }
-      : emptyHoldTimes;
-  } catch {
-    return emptyHoldTimes;
   }
 }

@@ -1,7 +1,7 @@
 // Follows the prints that were settled although their printer did not confirm the cancellation. The box goes on
 // asking the printer to cancel them, and charges the pages that it proves in the end. Only IPP counts each job
 // by itself: a page counter would by then include other people's pages.
-import { readFile } from "node:fs/promises";
+import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
 import type { Actor } from "#domain/access/actor.ts";
 import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
@@ -12,7 +12,8 @@ import { isBreakdown } from "#domain/jobs/job-rest.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
-import { isMissing, replaceFile } from "#runtime/files.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedObject } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 
@@ -26,14 +27,15 @@ interface UnconfirmedPrintsDeps {
   readonly box: BoxId;
 }
 
-interface UnconfirmedPrint {
-  readonly reservation: Reservation;
-  readonly record: DeliveryRecord;
+const unconfirmedPrint = z.object({
+  reservation: storedObject<Reservation>({ id: z.string() }),
+  record: storedObject<DeliveryRecord>(),
   /** The printer's last report that had a count or an end. */
-  readonly evidence: Evidence;
+  evidence: storedObject<Evidence>(),
   /** Set once the printer has nothing more to tell, while the report is not booked yet. */
-  readonly isOver?: true;
-}
+  isOver: z.literal(true).exactOptional(),
+});
+type UnconfirmedPrint = Stored<typeof unconfirmedPrint>;
 
 /** Long enough for a jam on Friday to be cleared on Monday. */
 const followMs = 4 * dayMs;
@@ -55,12 +57,8 @@ export class UnconfirmedPrints {
 
   static async open(deps: UnconfirmedPrintsDeps): Promise<UnconfirmedPrints> {
     const prints = new UnconfirmedPrints(deps);
-    try {
-      for (const print of JSON.parse(await readFile(deps.file, "utf8")) as UnconfirmedPrint[])
-        prints.#prints.set(print.reservation.id, print);
-    } catch (error) {
-      if (!isMissing(error)) deps.log.warn("the list of unconfirmed prints cannot be read", { error });
-    }
+    const stored = await readDispensableFile(deps.file, z.array(unconfirmedPrint), deps.log);
+    for (const print of stored ?? []) prints.#prints.set(print.reservation.id, print);
     return prints;
   }
 

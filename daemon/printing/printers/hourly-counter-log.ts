@@ -1,7 +1,6 @@
 // Records each printer's own page counter by the hour, to find pages that no job explains: photocopies,
 // prints from a USB stick, and jobs sent directly to the printer. The readings are kept in one file. Losing
 // that file means that a week of counter readings cannot be compared with the jobs, but no money is affected.
-import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { type CountRange, maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
 import type { LifeCount } from "#domain/printers/printing.ts";
@@ -9,6 +8,7 @@ import type { CountedInterval, CountedPages } from "#domain/printers/unexplained
 import { hourMs } from "#domain/time-units.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type BackgroundFile, writeBehind } from "#runtime/files.ts";
+import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 
 /** A little more than the week that the console shows. */
@@ -60,11 +60,11 @@ export class PageCounts {
   readonly #file: BackgroundFile;
   readonly #deps: PageCountsDeps;
   readonly #printingOwn = new Set<string>();
-  readonly #records: Map<string, z.output<typeof recordSchema>>;
+  readonly #records: Map<string, Stored<typeof recordSchema>>;
 
   private constructor(
     path: string,
-    records: Record<string, z.output<typeof recordSchema>>,
+    records: Record<string, Stored<typeof recordSchema>>,
     deps: PageCountsDeps,
   ) {
     this.#file = writeBehind(path, (error) => deps.log.warn("page counts cannot be written", { error }));
@@ -73,13 +73,7 @@ export class PageCounts {
   }
 
   static async open(path: string, deps: PageCountsDeps): Promise<PageCounts> {
-    const text = await readFile(path, "utf8").catch(() => "{}");
-    try {
-      return new PageCounts(path, fileSchema.parse(JSON.parse(text)), deps);
-    } catch (error) {
-      deps.log.warn("page counts cannot be read and begin anew", { error });
-      return new PageCounts(path, {}, deps);
-    }
+    return new PageCounts(path, (await readDispensableFile(path, fileSchema, deps.log)) ?? {}, deps);
   }
 
   /** The recorded counts of a device; undefined if its counter was never read. */

@@ -2,12 +2,14 @@
 // and listed if it cannot be delivered.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import type { UserId } from "#domain/ids.ts";
 import { minuteMs } from "#domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import type { TextCipher } from "../crypto/text-encryption.ts";
 import { yieldToEventLoop } from "../event-loop.ts";
 import { replaceFile } from "../files.ts";
+import { parseJsonFile, readJsonFile, storedObject } from "../formats/json-file.ts";
 import type { Log } from "../logs/log.ts";
 import { runEvery, type ScheduledTask } from "../periodic-tasks.ts";
 import { type Random, uuidv7 } from "../random.ts";
@@ -57,6 +59,8 @@ const keepFailedMs = 7 * 24 * 60 * minuteMs;
 /** The queue's size limit, which stops a runaway sender from filling the disk. */
 export const maxQueuedMails = 5_000;
 const turnedAwayFile = "turned-away";
+const turnedAwayCount = z.object({ count: z.number(), lastAt: z.number() });
+const mailFile = storedObject<PendingMail>({ id: z.string(), mail: z.object(), nextAt: z.number() });
 
 export class Mailer {
   readonly #parts: MailerParts;
@@ -367,7 +371,8 @@ export class Mailer {
         const text = await readFile(join(directory, name), "utf8");
         try {
           // Earlier versions stored mail unencrypted.
-          const mail = JSON.parse(text.startsWith("{") ? text : (secrets.decrypt(text) ?? "")) as PendingMail;
+          const plain = text.startsWith("{") ? text : (secrets.decrypt(text) ?? "");
+          const mail = parseJsonFile(name, plain, mailFile, "It is not sent");
           this.#mails.set(mail.id, mail);
         } catch (error) {
           log.error("a mail cannot be read", { file: name, error });
@@ -375,8 +380,8 @@ export class Mailer {
       }
       const doubt = this.#listWaiting().find(({ failure }) => failure?.pausesQueue)?.failure;
       if (doubt) this.#servers.restoreDoubt(doubt);
-      const count = await readFile(join(directory, turnedAwayFile), "utf8").catch(() => undefined);
-      if (count) this.#turnedAway = JSON.parse(count) as { count: number; lastAt: number };
+      this.#turnedAway =
+        (await readJsonFile(join(directory, turnedAwayFile), turnedAwayCount)) ?? this.#turnedAway;
     } catch (error) {
       log.error("the mails cannot be read", { error });
     }

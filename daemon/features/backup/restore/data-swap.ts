@@ -2,12 +2,14 @@
 // progress file records the current step, and every step is safe to repeat. After a crash, the next start
 // therefore ends with either the old or the new data intact.
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { z } from "zod";
 import { restoreProgressFile } from "#domain/boxes/backup.ts";
 import { errorMessage } from "#domain/error-message.ts";
 import { Fault } from "#runtime/faults.ts";
 import { replaceFile, syncDirectory } from "#runtime/files.ts";
+import { readJsonFile, type Stored, storedObject } from "#runtime/formats/json-file.ts";
 import type { RestoreDecision, RestoreRequest } from "#start-up/restart-state.ts";
 
 /** Folder for the uploaded backup and for the data prepared from it. */
@@ -19,16 +21,20 @@ export const preparedDataFolderOf = (data: string): string => join(restoreFolder
  * The steps of a restore: "away" moves the current data to `replaced-<n>`, "place" moves the new data in, and
  * "prove" starts the box with it. If that fails, "clear" deletes the new data and "back" restores the old.
  */
-type Phase = "away" | "place" | "prove" | "clear" | "back";
+const phase = z.enum(["away", "place", "prove", "clear", "back"]);
+type Phase = Stored<typeof phase>;
 
-interface RestoreProgress extends RestoreDecision {
-  readonly phase: Phase;
-  readonly n: number;
-  /** How many times the box has tried to start with the new data. */
-  readonly starts: number;
-  /** Why the restore failed. */
-  readonly why?: string;
-}
+const restoreProgress = z
+  .object({
+    phase,
+    n: z.number(),
+    /** How many times the box has tried to start with the new data. */
+    starts: z.number(),
+    /** Why the restore failed. */
+    why: z.string().exactOptional(),
+  })
+  .and(storedObject<RestoreDecision>({ places: z.array(z.string()), ofAnother: z.boolean() }));
+type RestoreProgress = Stored<typeof restoreProgress>;
 
 /**
  * "none" means no restore is in progress, "proving" that the box is starting with the new data, and "undone"
@@ -213,18 +219,9 @@ async function cleanUp(data: string): Promise<void> {
 const writeProgress = (data: string, progress: RestoreProgress): Promise<void> =>
   replaceFile(join(data, restoreProgressFile), JSON.stringify(progress));
 
-async function readProgress(data: string): Promise<RestoreProgress | undefined> {
-  const text = await readFile(join(data, restoreProgressFile), "utf8").catch(
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT" || error.code === "ENOTDIR") return undefined;
-      throw error;
-    },
+function readProgress(data: string): Promise<RestoreProgress | undefined> {
+  const remedy = `It does not say how far a restore came. What stood there before is in the replaced- directories of ${data}. Restore a backup with: quoin restore FILE`;
+  return readJsonFile(join(data, restoreProgressFile), restoreProgress, remedy).catch(
+    (error: NodeJS.ErrnoException) => (error.code === "ENOTDIR" ? undefined : Promise.reject(error)),
   );
-  if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text) as RestoreProgress;
-  } catch (cause) {
-    const sentence = `${join(data, restoreProgressFile)} does not say how far a restore came. What stood there before is in the replaced- directories of ${data}. Restore a backup with: quoin restore FILE`;
-    throw new Fault("data-damaged", sentence, { retry: "never", cause });
-  }
 }

@@ -5,6 +5,7 @@ import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Accounting } from "#accounting.ts";
 import { type Books, openBooks } from "#books/index.ts";
+import { readBoxId } from "#boxes/box-id.ts";
 import { type RestoredBackup, type RestoreInput, recoveryKeyPath } from "#domain/boxes/backup.ts";
 import { defined } from "#domain/defined.ts";
 import { errorMessage } from "#domain/error-message.ts";
@@ -68,7 +69,7 @@ export async function restoreBox<Store extends RestoredStore>(
     const lost = countLostRows(data, prepared);
     const replacedFolder = await beginRestore(data, {
       places,
-      ofAnother: (await readBoxId(data, box)) !== box,
+      ofAnother: ((await findBoxId(data)) ?? box) !== box,
     });
     const { is, ...rest } = await resumeRestore(data);
     if (is === "undone") throw new Error("why" in rest ? rest.why : is);
@@ -157,7 +158,7 @@ export async function prepareRestore<Store extends RestoredStore>(
   const into = preparedDataFolderOf(data);
   await rm(into, { recursive: true, force: true });
   await mkdir(into, { recursive: true, mode: 0o700 });
-  const here = { box: await readBoxId(data), newId: newId() as BoxId };
+  const here = { box: await findBoxId(data), newId: newId() as BoxId };
   try {
     return await unpackBackup({ ...parts, into, here, incarnation: newId() });
   } catch (error) {
@@ -166,15 +167,8 @@ export async function prepareRestore<Store extends RestoredStore>(
   }
 }
 
-/** Reads the box id from a data directory, or returns `fallback` if it has none. */
-async function readBoxId(data: string, fallback?: BoxId): Promise<BoxId | undefined> {
-  const text = await readFile(join(data, "box.json"), "utf8").catch(() => "{}");
-  try {
-    return (JSON.parse(text) as { id?: BoxId }).id ?? fallback;
-  } catch {
-    return fallback;
-  }
-}
+/** A restore is what repairs a damaged file, so that counts as no id. */
+const findBoxId = (data: string): Promise<BoxId | undefined> => readBoxId(data).catch(() => undefined);
 
 /** Says whether the box's ledger has any rows. An unreadable ledger counts as in use. */
 const isInUse = (data: string): boolean =>

@@ -1,9 +1,10 @@
 // Stores each service's last test result in a file. Each box keeps its own results, because each box reaches
 // other servers through its own network.
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
+import type { Log } from "#runtime/logs/log.ts";
 import { languages } from "#words/say.ts";
 import type { ServiceName } from "../routes/services.ts";
 
@@ -25,15 +26,12 @@ export interface TestResults {
   record(name: ServiceName, test: () => Promise<TestResult>, hasInput?: boolean): Promise<void>;
 }
 
-export function openTestResults(data: string): TestResults {
+export function openTestResults(data: string, log?: Log): TestResults {
   const fileOf = (name: ServiceName): string => join(data, `test-of-${name}.json`);
   const running = new Map<ServiceName, Promise<void>>();
   return {
     // A missing or damaged file only means that the service shows as not tested.
-    find: (name) =>
-      readFile(fileOf(name), "utf8")
-        .then((text) => testResult.parse(JSON.parse(text)))
-        .catch(() => undefined),
+    find: (name) => readDispensableFile(fileOf(name), testResult, log),
     async record(name, test, hasInput) {
       while (hasInput && running.has(name)) await running.get(name);
       const run =

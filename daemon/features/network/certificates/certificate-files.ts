@@ -3,10 +3,12 @@
 
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { z } from "zod";
 import type { BoxId } from "#domain/ids.ts";
 import { loadFileKey } from "#runtime/crypto/file-key.ts";
 import { Fault } from "#runtime/faults.ts";
 import { ignoreMissing, replaceFile } from "#runtime/files.ts";
+import { readJsonFile, type Stored, storedObject, storedText } from "#runtime/formats/json-file.ts";
 import type { AcmeProblem, AcmeSettings } from "./acme.ts";
 import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle } from "./bundle.ts";
 
@@ -17,35 +19,41 @@ import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle
 export const certificateSources = ["own", "uploaded", "acme"] as const;
 export type CertificateSource = (typeof certificateSources)[number];
 
-export interface AcmeAccount {
-  readonly settings: AcmeSettings;
+const acmeAccount = z.object({
+  settings: storedObject<AcmeSettings>(),
   /** An observer does not have the key of the site's account. */
-  readonly accountKey?: string;
+  accountKey: z.string().exactOptional(),
   /** How many requests for a certificate from the ACME server have failed in a row since the last success. */
-  readonly failures: number;
-  readonly triedAt?: number;
-  readonly problem?: AcmeProblem;
+  failures: z.number(),
+  triedAt: z.number().exactOptional(),
+  problem: storedObject<AcmeProblem>().exactOptional(),
   /** When an operator asked for a certificate that has not come yet. */
-  readonly wantedAt?: number;
+  wantedAt: z.number().exactOptional(),
   /** The order that is running. The other boxes leave it to that one. */
-  readonly running?: { readonly box: BoxId; readonly since: number };
+  running: z.object({ box: storedText<BoxId>(), since: z.number() }).exactOptional(),
   /** The renewal waits until then, because an earlier one would end before the current certificate. */
-  readonly postponedUntil?: number;
-}
+  postponedUntil: z.number().exactOptional(),
+});
+export type AcmeAccount = Stored<typeof acmeAccount>;
 
 /**
  * Records where the active certificate comes from. `acme` is set as soon as ACME is configured, but `source`
  * becomes "acme" only once the ordered certificate has arrived.
  */
-export interface CertificateChoice {
-  readonly source: CertificateSource;
-  readonly acme?: AcmeAccount;
+const certificateChoice = z.object({
+  source: z.enum(certificateSources),
+  acme: acmeAccount.exactOptional(),
   /** True if this is the site's choice, which the box follows. */
-  readonly isShared?: boolean;
+  isShared: z.boolean().exactOptional(),
   /** The box at which the choice was made, and when. Earlier versions did not record that. */
-  readonly owner?: BoxId;
-  readonly chosenAt?: number;
-}
+  owner: storedText<BoxId>().exactOptional(),
+  chosenAt: z.number().exactOptional(),
+});
+export type CertificateChoice = Stored<typeof certificateChoice>;
+
+const choiceFile = certificateChoice.extend({ sealedHmac: z.string().exactOptional() });
+
+const remedy = "Put it back from a backup, or delete it: the box then makes a new one";
 
 export interface Choice extends CertificateChoice {
   /** The uploaded or ACME certificates: one, or one with ECDSA and then one with RSA. */
@@ -92,12 +100,13 @@ export class CertificateFiles {
    * Throws a data-damaged Fault if the file is unreadable.
    */
   async bundle(name: BundleName): Promise<CertificateBundle | undefined> {
-    const text = await this.#read(`${name}.pem`);
+    const path = this.#path(`${name}.pem`);
+    const text = await readFile(path, "utf8").catch(ignoreMissing);
     if (text === undefined) return undefined;
     try {
       return parseCertificateBundle(text);
     } catch (cause) {
-      throw this.#damagedFault(`${name}.pem`, cause);
+      throw new Fault("data-damaged", `${path} is damaged. ${remedy}`, { retry: "never", cause });
     }
   }
 
@@ -137,13 +146,8 @@ export class CertificateFiles {
     if (chosen.acme?.settings.hmac !== undefined) await this.saveChoice(chosen);
   }
 
-  async #readChoice(): Promise<CertificateChoice & { readonly sealedHmac?: string }> {
-    const text = await this.#read("chosen.json");
-    try {
-      return text === undefined ? { source: "own" } : JSON.parse(text);
-    } catch (cause) {
-      throw this.#damagedFault("chosen.json", cause);
-    }
+  async #readChoice(): Promise<Stored<typeof choiceFile>> {
+    return (await readJsonFile(this.#path("chosen.json"), choiceFile, remedy)) ?? { source: "own" };
   }
 
   async saveBundle(name: BundleName, bundle: CertificateBundle): Promise<void> {
@@ -175,14 +179,5 @@ export class CertificateFiles {
 
   #path(file: string): string {
     return join(this.#directory, file);
-  }
-
-  #read(file: string): Promise<string | undefined> {
-    return readFile(this.#path(file), "utf8").catch(ignoreMissing);
-  }
-
-  #damagedFault(file: string, cause: unknown): Fault {
-    const message = `${this.#path(file)} is damaged. Put it back from a backup, or delete it: the box then makes a new one`;
-    return new Fault("data-damaged", message, { retry: "never", cause });
   }
 }

@@ -3,13 +3,13 @@
 // CUPS 2.4 remembers the first certificate of each host. It accepts another only if that ends later and has the
 // host's name, whoever signed it. Otherwise it pauses the queue (httpCredentialsGetTrust in cups/tls-gnutls.c).
 import { X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { z } from "zod";
 import type { Core } from "#core.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readDispensableFile } from "#runtime/formats/json-file.ts";
 import { maxLeafValidityMs } from "./authority.ts";
 import type { CertificateBundle, CertificateFacts } from "./bundle.ts";
 import { coversHost, isDnsName } from "./host-names.ts";
@@ -99,13 +99,10 @@ export class CupsComputers {
 
   /** Returns false if the list is missing or damaged. */
   async load(): Promise<boolean> {
-    try {
-      this.#saved = await readFile(this.#file, "utf8");
-      for (const pin of cupsPins.parse(JSON.parse(this.#saved))) this.add(pin);
-      return true;
-    } catch {
-      return false;
-    }
+    const pins = await readDispensableFile(this.#file, z.array(cupsPin), this.#parts.log);
+    this.#saved = JSON.stringify(pins);
+    for (const pin of pins ?? []) this.add(pin);
+    return pins !== undefined;
   }
 
   get pins(): CupsPin[] {

@@ -1,98 +1,109 @@
 // The on-disk state of a payment device: its counters, the current user, and movements not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
-import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { CashPosition, VendingOutcome } from "#devices/index.ts";
+import { z } from "zod";
+import type { VendingOutcome } from "#devices/index.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { Money } from "#domain/money/money.ts";
 import { makeDirectory, replaceFile } from "#runtime/files.ts";
+import { readJsonFileSync, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { newSalt, type Random } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
+
+const user = storedText<UserId>();
+const amount = z.custom<Money>(Number.isSafeInteger);
+const userAtTime = z.object({ user, at: z.number() });
 
 /**
  * An instruction to a hopper to pay out `coins` coins. `before` is the hopper's lifetime coin count before
  * the pay-out.
  */
-export interface HopperOrder {
-  readonly hopper: string;
-  readonly cents: number;
-  readonly coins: number;
-  readonly before: number;
-}
+const hopperOrder = z.object({
+  hopper: z.string(),
+  cents: z.number(),
+  coins: z.number(),
+  before: z.number(),
+});
+export type HopperOrder = Stored<typeof hopperOrder>;
 
 /** A card that is being sold. */
-export interface CardSale {
-  readonly n: number;
-  readonly user: UserId;
-  readonly amount: Money;
+const cardSale = z.object({
+  n: z.number(),
+  user,
+  amount,
   /** The dispenser's lifetime card count before this sale. */
-  readonly given: number;
+  given: z.number(),
   /** The card, once it has been dispensed and read. */
-  readonly card?: { readonly index: string; readonly ends: string };
+  card: z.object({ index: z.string(), ends: z.string() }).exactOptional(),
   /** Set when the sale failed and the price must be refunded. */
-  readonly failed?: true;
-}
+  failed: z.literal(true).exactOptional(),
+});
+export type CardSale = Stored<typeof cardSale>;
 
-export interface CardPaymentRecord {
-  readonly n: number;
-  readonly user: UserId;
-  readonly amount: Money;
-  readonly at?: number;
+const cardPayment = z.object({
+  n: z.number(),
+  user,
+  amount,
+  at: z.number().exactOptional(),
   /**
    * How far the card payment has got; defaults to "approved". "take" and "revert" mean that the box has made
    * its final decision, to collect the money or to cancel the payment. That decision is what must be sent to
    * the card reader.
    */
-  readonly stage?: "requested" | "approved" | "take" | "revert";
-}
+  stage: z.enum(["requested", "approved", "take", "revert"]).exactOptional(),
+});
+export type CardPaymentRecord = Stored<typeof cardPayment>;
 
-export interface VendingSale {
-  readonly n: number;
-  readonly user: UserId;
-  readonly amount: Money;
-  readonly reason: string;
-  readonly at?: number;
+const vendingSale = z.object({
+  n: z.number(),
+  user,
+  amount,
+  reason: z.string(),
+  at: z.number().exactOptional(),
   /**
    * How the sale ended. Absent while the sale is paid and approved but the machine has not reported a result.
    */
-  readonly outcome?: VendingOutcome;
-}
+  outcome: storedText<VendingOutcome>().exactOptional(),
+});
+export type VendingSale = Stored<typeof vendingSale>;
 
-export type CashMovement = { readonly n: number; readonly at: number } & (
-  | { readonly kind: "paid"; readonly user: UserId; readonly amount: Money }
-  | { readonly kind: "unclaimed"; readonly amount?: Money; readonly coins?: number }
-  | {
-      readonly kind: "back";
-      readonly user: UserId;
-      readonly amount: Money;
-      readonly orders: readonly HopperOrder[];
-    }
-);
+const numbered = z.object({ n: z.number(), at: z.number() });
+const cashMovement = z.union([
+  numbered.extend({ kind: z.literal("paid"), user, amount }),
+  numbered.extend({
+    kind: z.literal("unclaimed"),
+    amount: amount.exactOptional(),
+    coins: z.number().exactOptional(),
+  }),
+  numbered.extend({ kind: z.literal("back"), user, amount, orders: z.array(hopperOrder) }),
+]);
+export type CashMovement = Stored<typeof cashMovement>;
 
-export interface CashRecord {
+const cashRecord = z.object({
   /** The prefix of the idempotency keys under which this device's cash movements are booked. */
-  readonly id: string;
+  id: z.string(),
   /** The sequence number of the next cash movement. */
-  readonly next: number;
-  readonly position?: CashPosition;
+  next: z.number(),
+  position: z.record(z.string(), z.number()).exactOptional(),
   /** The user for whom the coin slot is open. Absent once the slot has been closed. */
-  readonly owner?: UserId;
+  owner: user.exactOptional(),
   /** Cash movements not yet booked, oldest first. */
-  readonly waiting: readonly CashMovement[];
+  waiting: z.array(cashMovement),
   /** Card payments whose final outcome has not been sent to the reader yet. */
-  readonly cards?: readonly CardPaymentRecord[];
+  cards: z.array(cardPayment).exactOptional(),
   /** The recent payers whose card may have been debited for nothing. */
-  readonly unsure?: readonly { readonly user: UserId; readonly at: number }[];
+  unsure: z.array(userAtTime).exactOptional(),
   /**
    * The temporary anonymous user to whom the last card buyer's coins were credited, and when that sale began.
    */
-  readonly buyer?: { readonly user: UserId; readonly at: number };
-  readonly card?: CardSale;
+  buyer: userAtTime.exactOptional(),
+  card: cardSale.exactOptional(),
   /** Set if the last attempt to sell a card failed. */
-  readonly cardLost?: true;
+  cardLost: z.literal(true).exactOptional(),
   /** The vending sale in progress. */
-  readonly sale?: VendingSale;
-}
+  sale: vendingSale.exactOptional(),
+});
+export type CashRecord = Stored<typeof cashRecord>;
 
 export class CashFile {
   readonly #path: string;
@@ -106,11 +117,8 @@ export class CashFile {
 
   /** Loads the file or starts a new one. A damaged file stops the box, because it may record users' money. */
   static open(path: string, random: Random): CashFile {
-    const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    return new CashFile(
-      path,
-      text === undefined ? { id: newSalt(random), next: 1, waiting: [] } : (JSON.parse(text) as CashRecord),
-    );
+    const record = readJsonFileSync(path, cashRecord) ?? { id: newSalt(random), next: 1, waiting: [] };
+    return new CashFile(path, record);
   }
 
   get record(): CashRecord {

@@ -1,26 +1,29 @@
 // Remembers on disk the visit into which each terminal takes money for photocopies. Its id is drawn beforehand,
 // so that a coin has an owner when it falls, and a restarted box finds whom it owes change.
 
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { z } from "zod";
 import type { Accounting } from "#accounting.ts";
 import type { StartupCore } from "#core.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import type { Refusal } from "#domain/refusal.ts";
 import { replaceFile } from "#runtime/files.ts";
+import { readJsonFileSync, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 
-export interface WalkUpVisit {
-  readonly user: UserId;
+const walkUpVisit = z.object({
+  user: storedText<UserId>(),
   /** When the visit began, in ms since 1970. Absent while the visitor is only expected. */
-  readonly begunAt?: number;
+  begunAt: z.number().exactOptional(),
   /** Set once a coin slot was opened for the visit. */
-  readonly hasSlot?: true;
+  hasSlot: z.literal(true).exactOptional(),
   /** Set from the request for change until the receipt leaves the screen. */
-  readonly isEnding?: true;
-}
+  isEnding: z.literal(true).exactOptional(),
+});
+export type WalkUpVisit = Stored<typeof walkUpVisit>;
+const visitsFile = z.array(z.tuple([storedText<TerminalName>(), walkUpVisit]));
 
 interface WalkUpVisitsParts extends Pick<StartupCore, "data" | "clock" | "random"> {
   readonly accounting: Pick<Accounting, "query">;
@@ -36,7 +39,7 @@ export class WalkUpVisits {
   constructor(parts: WalkUpVisitsParts) {
     this.#parts = parts;
     this.#path = join(parts.data, "walk-up-visits.json");
-    this.#visits = new Map(existsSync(this.#path) ? JSON.parse(readFileSync(this.#path, "utf8")) : []);
+    this.#visits = new Map(readJsonFileSync(this.#path, visitsFile));
   }
 
   at(terminal: TerminalName): WalkUpVisit | undefined {

@@ -1,9 +1,9 @@
 // Stores IPP subscriptions in a small local file, so that they survive a restart of the box (RFC 3995). A
 // subscription made just before a crash may be lost; its client gets "not found" and subscribes again.
-import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { isName, type QueueName, type UserId } from "#domain/ids.ts";
 import { writeBehind } from "#runtime/files.ts";
+import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { eventNames } from "./events.ts";
 
@@ -21,7 +21,7 @@ const storedSubscriptionSchema = z.object({
     address: z.string(),
     named: z.string(),
     tokenHash: z.string().exactOptional(),
-    user: z.custom<UserId>((id) => typeof id === "string").exactOptional(),
+    user: storedText<UserId>().exactOptional(),
   }),
   granted: z.int(),
   /** When the subscription expires, in ms since 1970. */
@@ -31,7 +31,7 @@ const storedSubscriptionSchema = z.object({
    */
   sequence: z.int(),
 });
-export type StoredSubscription = z.output<typeof storedSubscriptionSchema>;
+export type StoredSubscription = Stored<typeof storedSubscriptionSchema>;
 
 export interface SubscriptionStorage {
   /** The subscriptions that were stored before the box last restarted. */
@@ -45,20 +45,10 @@ export interface SubscriptionStorage {
  * changes in the background.
  */
 export async function openSubscriptionStorage(path: string, log: Log): Promise<SubscriptionStorage> {
-  const text = await readFile(path, "utf8").catch(() => "[]");
   const file = writeBehind(path, (error) => log.warn("subscriptions cannot be written", { error }));
   return {
-    earlier: parseSubscriptions(text, log),
+    earlier: (await readDispensableFile(path, z.array(storedSubscriptionSchema), log)) ?? [],
     save: (getSubscriptions) => file.write(() => JSON.stringify(getSubscriptions())),
     close: () => file.written(),
   };
-}
-
-function parseSubscriptions(text: string, log: Log): readonly StoredSubscription[] {
-  try {
-    return z.array(storedSubscriptionSchema).parse(JSON.parse(text));
-  } catch (error) {
-    log.warn("subscriptions cannot be read: their clients make new ones", { error });
-    return [];
-  }
 }

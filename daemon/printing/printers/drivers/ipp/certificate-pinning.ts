@@ -1,9 +1,11 @@
 // Pins each printer's certificate on first use, as CUPS and ssh do. Printers sign their own certificates, so
 // no authority can vouch for them (PWG 5100.13 leaves this to the site).
-import { mkdir, readFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import { z } from "zod";
 import { Fault } from "#runtime/faults.ts";
-import { isMissing, replaceFile } from "#runtime/files.ts";
+import { replaceFile } from "#runtime/files.ts";
+import { readJsonFile } from "#runtime/formats/json-file.ts";
 
 export interface CertificateTrust {
   /**
@@ -32,7 +34,13 @@ const maxPins = 10_000;
  * whole.
  */
 export async function openTrust(file: string): Promise<CertificateTrust> {
-  const pins = await readPins(file);
+  // Do not silently start over, or anyone who can damage the file could get a new certificate trusted.
+  const saved = await readJsonFile(
+    file,
+    z.record(z.string(), z.string()),
+    "Remove it to trust printers anew",
+  );
+  const pins = new Map(Object.entries(saved ?? {}));
   let lastSave: Promise<void> = Promise.resolve();
   const save = (): Promise<void> => {
     lastSave = lastSave.catch(() => undefined).then(() => writePins(file, pins));
@@ -59,26 +67,6 @@ export async function openTrust(file: string): Promise<CertificateTrust> {
       if (pins.delete(authority)) await save();
     },
   };
-}
-
-async function readPins(file: string): Promise<Map<string, string>> {
-  let text: string;
-  try {
-    text = await readFile(file, "utf8");
-  } catch (error) {
-    if (isMissing(error)) return new Map();
-    throw new Fault("data-damaged", `${file} cannot be read`, { retry: "never", cause: error });
-  }
-  try {
-    const entries = Object.entries(JSON.parse(text) as Record<string, unknown>);
-    return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === "string"));
-  } catch (error) {
-    // Do not silently start over, or anyone who can damage the file could get a new certificate trusted.
-    throw new Fault("data-damaged", `${file} is not what was written; remove it to trust printers anew`, {
-      retry: "never",
-      cause: error,
-    });
-  }
 }
 
 async function writePins(file: string, pins: ReadonlyMap<string, string>): Promise<void> {
