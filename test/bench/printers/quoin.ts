@@ -132,7 +132,9 @@ async function awaitJob(
 }
 
 /** What a person who looks at the calibration's sheets would answer. */
-function lookAtSheets(paper: readonly Side[]): Required<CalibrationAnswers> {
+function lookAtSheets(tray: readonly Side[]): Required<CalibrationAnswers> {
+  // The simulator reads connections side by side, so behind a printer application the short job may come out first.
+  const paper = [...Map.groupBy(tray, ({ job }) => job).values()].sort((a, b) => b.length - a.length).flat();
   const [first, second] = paper;
   const lastSheet = paper.filter(({ sheet }) => sheet === paper.at(-1)?.sheet);
   return {
