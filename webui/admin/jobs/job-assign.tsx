@@ -68,7 +68,7 @@ function NewOwnerCredit({
   const { data: user } = useApi("GET /api/v1/users/{login}", { params: { login } });
   if (!user || !charges) return null;
   const amount = money(user.credit);
-  const isShort = user.limited && user.credit + user.overdraft < price;
+  const isShort = user.limited && (user.usable?.amount ?? user.credit) < price;
   return (
     <Text size="sm" c={isShort ? "var(--quoin-danger)" : "dimmed"}>
       {user.limited
