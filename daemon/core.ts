@@ -100,6 +100,8 @@ export interface Core {
   readonly random: Random;
   /** Notices reverse proxies that the settings do not name, or that do not name their clients. */
   readonly proxyWatch: ProxyWatch;
+  /** The assertions that decisions of this box have broken since it started. */
+  readonly brokenAssertions: ReadonlySet<string>;
   readonly log: Log;
   /** Records a sign-in, a failed attempt, a lock or an access denial in the log and in syslog. */
   readonly recordSecurityEvent: RecordSecurityEvent;

@@ -67,6 +67,8 @@ interface CoreParts {
 
 const { version } = about;
 const random = systemRandom;
+/** The log has them all. */
+const maxBrokenAssertions = 3;
 const createSecrecy = (titles: TitleCipher): Secrecy => ({
   salt: () => newSalt(random),
   namelessAct: anonymizeActionId,
@@ -105,6 +107,7 @@ export async function openCore(parts: CoreParts) {
   shutdown.add("security events", securityEvents.flush);
   const recordSecurityEvent = securityEvents.record;
   const base = { data, isDataOlder, box, config, clock, random, log, recordSecurityEvent, shutdown };
+  const brokenAssertions = new Set<string>();
   const { accounting, access, ...upkeep } = await openLedger(engine, {
     ...base,
     texts,
@@ -114,6 +117,10 @@ export async function openCore(parts: CoreParts) {
     failed: diskFailed,
     time,
     isClockRight,
+    onBug: (error) => {
+      log.error("a decision broke an assertion", { error });
+      if (brokenAssertions.size < maxBrokenAssertions) brokenAssertions.add(error.message);
+    },
     decideOnKeys,
     newId,
     keys: secrets.fingerprints,
@@ -132,6 +139,7 @@ export async function openCore(parts: CoreParts) {
     version,
     startedAt: clock.now(),
     proxyWatch: new ProxyWatch(clock),
+    brokenAssertions,
     role: engine.role,
     settings,
     sharedSettings,
@@ -181,6 +189,7 @@ interface LedgerParts extends OpenedLedger, Pick<CoreParts, "decideOnKeys" | "ne
   readonly texts: TitleTexts;
   readonly secrecy: Secrecy;
   readonly isClockRight: () => boolean;
+  readonly onBug: (bug: Error) => void;
   readonly time: ClockWatch;
   readonly data: string;
   readonly isDataOlder: boolean;
@@ -244,6 +253,7 @@ async function openAccounting(
         ...stamp,
         ...skewOf(time),
         secrecy,
+        onBug: parts.onBug,
         departmentsHeadedBy,
         delegatingOperators,
         userSigningInBy,

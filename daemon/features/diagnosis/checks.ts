@@ -18,6 +18,7 @@ import {
   checkTerminals,
 } from "./findings/cluster.ts";
 import {
+  checkAssertions,
   checkBackups,
   checkConsistency,
   checkDamagedFiles,
@@ -143,6 +144,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkSplitTerminals(context, language),
     () => checkDevices(status, language),
     () => checkConsistency(status, language),
+    () => checkAssertions(context),
     () => checkClock(status),
     () => checkOtherClocks(context, language),
     () => checkSettings(context),

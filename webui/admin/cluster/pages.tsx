@@ -26,6 +26,7 @@ export const statusPages: readonly ConsolePage[] = [
           "books-incomplete",
           "books-stopped",
           "state-contradicts",
+          "assertion-broken",
           "disk-readable",
           "recovery-key",
           "check-failed",

@@ -94,6 +94,13 @@ export function* checkDamagedFiles({
   if (lostDocuments > 0) yield { level: "advice", code: "documents-lost", facts: { n: lostDocuments } };
 }
 
+export function* checkAssertions({
+  brokenAssertions,
+}: Pick<DiagnosisContext, "brokenAssertions">): Iterable<FindingFacts> {
+  if (brokenAssertions.size > 0)
+    yield { level: "needs", code: "assertion-broken", facts: { rules: [...brokenAssertions].join("; ") } };
+}
+
 /** Reports inconsistencies in the box's state or ledger. */
 export function* checkConsistency({ store, books }: BoxStatus, language: Language): Iterable<FindingFacts> {
   const [breach] = store.breaches;

@@ -129,6 +129,10 @@ export const box = {
   "doctor.state-contradicts.remedy": "Copy the data folder, then restore the last backup in the console.",
   "doctor.state-contradicts.remedy.cluster":
     "Restart {box}, and replace it if this stays. Restore a backup only if every box finds the error when it starts.",
+  "doctor.assertion-broken":
+    "The box found a mistake in one of its own calculations, and booked nothing of it. The check that failed: {rules}.",
+  "doctor.assertion-broken.remedy":
+    "The accounts are unchanged. Download the diagnostics for whoever supports you, before you restart the box.",
   "doctor.books-unsound": "Error in the ledger. {sentence}",
   "doctor.books-unsound.mended": "It has been mended from another box.",
   "doctor.books-unsound.remedy":

@@ -141,6 +141,10 @@ export const box: Translation<typeof english> = {
     "Copiez le dossier de données, puis restaurez la dernière sauvegarde dans la console.",
   "doctor.state-contradicts.remedy.cluster":
     "Redémarrez {box}, et remplacez-le si cela persiste. Ne restaurez une sauvegarde que si tous les boîtiers trouvent l'erreur au démarrage.",
+  "doctor.assertion-broken":
+    "Le boîtier a trouvé une erreur dans l'un de ses propres calculs, et n'en a rien comptabilisé. Le contrôle en échec : {rules}.",
+  "doctor.assertion-broken.remedy":
+    "Les comptes sont inchangés. Téléchargez le diagnostic pour votre assistance, avant de redémarrer le boîtier.",
   "doctor.books-unsound": "Erreur dans les comptes. {sentence}",
   "doctor.books-unsound.mended": "Elle a été réparée à partir d'un autre boîtier.",
   "doctor.books-unsound.remedy":

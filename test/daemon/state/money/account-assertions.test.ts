@@ -5,6 +5,7 @@ import { Bug } from "#domain/bug.ts";
 import { type CommandId, userAccount } from "#domain/ids.ts";
 import type { Account } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
+import { checkAssertions } from "#features/diagnosis/findings/data.ts";
 import type { Command } from "#state/commands.ts";
 import { decide } from "#state/decide/index.ts";
 import { decideOnKeys } from "#state/decide/on-keys.ts";
@@ -74,7 +75,7 @@ test("an account that was wrong before still takes payments", () => {
   assert.equal(accountOf(world).balance, 51_000);
 });
 
-test("a broken assertion yields no writes, and the box is told", () => {
+test("a broken assertion yields no writes, and becomes a finding", () => {
   const world = createSchool();
   const told: string[] = [];
   const read = (at: string) => {
@@ -83,5 +84,14 @@ test("a broken assertion yields no writes, and the box is told", () => {
   };
   const stamp = { ...world.stamp, onBug: ({ message }: Bug) => void told.push(message) };
   assert.throws(() => decideOnKeys(topUp, read, stamp), Bug);
-  assert.deepEqual(told, ["an account counts its rows without a gap"]);
+  assert.deepEqual(
+    [...checkAssertions({ brokenAssertions: new Set(told) })],
+    [
+      {
+        level: "needs",
+        code: "assertion-broken",
+        facts: { rules: "an account counts its rows without a gap" },
+      },
+    ],
+  );
 });
