@@ -418,7 +418,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
     sessions: services.signIn,
     probes: diagnosis.createProbes({ ...core, ...services.diagnosis }),
     uploads: new UploadAdmission(core.clock),
-    findEncryptedOrigin: (host) => network.findEncryptedOrigin({ ...core, ...services.network }, host),
+    findEncryptedOrigin: (asked) => network.boxOrigin({ ...core, ...services.network }, "encrypted", asked),
     isOwnName: (name) => services.network.certificates.isOwnName(name) || network.isPublicHost(core, name),
     isNew: () => services.firstRun.setup.isOpen() && core.accounting.query({ name: "user-count" }) === 0,
     followPrinters: (changed) => services.printers.printers.follow(changed),

@@ -48,8 +48,9 @@ export function findRequiredOrigin(
   const peer = peerAddressOf(request.socket);
   // A proxy that does not tell its client's scheme would be redirected to itself for ever.
   if (isReverseProxy(peer, proxies) && !request.headers["x-forwarded-proto"]) return undefined;
-  const host = URL.parse(`http://${request.headers.host}`)?.hostname;
-  const origin = host === "localhost" && isLoopback(peer) ? undefined : web.findEncryptedOrigin(host);
+  const asked = `http://${request.headers.host}`;
+  if (URL.parse(asked)?.hostname === "localhost" && isLoopback(peer)) return undefined;
+  const origin = web.findEncryptedOrigin(asked);
   // A proxy that is not named would loop too. Whoever forges its headers exposes only their own traffic.
   return origin === claimedOriginOf(request) ? undefined : origin;
 }

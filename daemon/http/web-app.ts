@@ -18,8 +18,8 @@ export interface WebApp {
   readonly uploads: UploadAdmission;
   /** Tells whether a host name is one of this box's own. */
   isOwnName(name: string): boolean;
-  /** Returns the origin of the pages under a certificate that browsers trust, if possible with this host. */
-  findEncryptedOrigin(host: string | undefined): string | undefined;
+  /** Returns the origin of the pages under a certificate that browsers trust, if possible with the host that was asked. */
+  findEncryptedOrigin(asked: string): string | undefined;
   /** Tells whether the box is not set up yet: it is unclaimed and has no users. */
   isNew(): boolean;
   /** Calls `changed` when the condition of a printer changes. Returns the function that unsubscribes. */

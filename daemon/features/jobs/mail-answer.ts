@@ -8,7 +8,7 @@ import { finishAtOnce } from "#domain/long-work.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { hourMs } from "#domain/time-units.ts";
-import { linkOrigin, publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { computeVisitBill, priceVisitDocuments } from "#features/people/index.ts";
 import { printerDisplayName } from "#http/printer-titles.ts";
 import type { MailContents } from "#runtime/mail/received/mail-documents.ts";
@@ -81,7 +81,7 @@ export async function answerMail(context: JobsContext, result: MailResult): Prom
       ? describeMail({ context, language, user }, result, ids)
       : [say(language, "mail.print.unknown")];
   const visit = isVisitor ? user : undefined;
-  const ending = visit ? describeVisit(context, language, visit) : [publicOrigin(context)];
+  const ending = visit ? describeVisit(context, language, visit) : [boxOrigin(context, "outside")];
   const answer = {
     to,
     language,
@@ -101,7 +101,7 @@ export async function answerMail(context: JobsContext, result: MailResult): Prom
 /** Tells a visitor their code, the bill of the whole visit, its end, and the link to their page. */
 function describeVisit(context: JobsContext, language: Language, user: User): Sentence[] {
   const { documents: n, total, due, printer } = computeVisitBill(context, user);
-  const origin = publicOrigin(context) ?? linkOrigin(context);
+  const origin = boxOrigin(context, "outside") ?? boxOrigin(context, "site");
   return [
     say(language, "mail.visit.code", { code: context.visits.codeOf(user) ?? "" }),
     n > 0 &&

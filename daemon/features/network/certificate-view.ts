@@ -4,9 +4,10 @@ import { defined } from "#domain/defined.ts";
 import { formatDate } from "#words/format.ts";
 import { type Language, say } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
+import { boxOrigin } from "./box-origin.ts";
 import type { AcmeProblem } from "./certificates/acme.ts";
 import type { CupsPin } from "./certificates/cups-computers.ts";
-import { findEncryptedOrigin, listPlainTraffic } from "./encryption.ts";
+import { listPlainTraffic } from "./encryption.ts";
 import type { CertificateView } from "./routes/certificate.ts";
 import type { NetworkContext } from "./service.ts";
 
@@ -21,7 +22,7 @@ export function buildCertificateView(
   return {
     ...state,
     names: [...state.names],
-    ...defined({ encryptedOrigin: findEncryptedOrigin(context) }),
+    ...defined({ encryptedOrigin: boxOrigin(context, "encrypted") }),
     stoppedComputers: describeStoppedComputers([...stopped, ...stopping], language),
     unencrypted: listPlainTraffic(context),
     ...(inForce ? { inForce: { ...inForce, ...expiry, names: [...inForce.names] } } : {}),

@@ -4,11 +4,11 @@ import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import type { Handlers } from "#http/handler.ts";
 import type { Language } from "#words/say.ts";
+import { boxOrigin } from "./box-origin.ts";
 import { buildCertificateView, describeStoppedComputers } from "./certificate-view.ts";
 import { validateAcmeSettings } from "./certificates/acme-settings.ts";
 import type { CertificateChange } from "./certificates/certificate-selection.ts";
 import { buildConfirmationAddress, networkView, toClockView } from "./network-view.ts";
-import { linkOrigin } from "./public-origin.ts";
 import type { CertificateView } from "./routes/certificate.ts";
 import type { routes } from "./routes.ts";
 import type { NetworkContext } from "./service.ts";
@@ -72,7 +72,7 @@ export const handlers: Handlers<typeof routes, NetworkContext> = {
       elsewhere: networks.elsewhere,
       loginsElsewhere: carriesLogins(networks, {}),
       here: { address, ...defined({ name: findClientNetwork(networks, address).name }) },
-      links: linkOrigin(context),
+      links: boxOrigin(context, "site"),
       version,
     };
   },

@@ -18,6 +18,7 @@ import { openNetwork } from "./network-changes.ts";
 import { publicAddresses } from "./public-addresses.ts";
 import type { NetworkService } from "./service.ts";
 
+export { boxOrigin, findUuidBox, isPublicHost } from "./box-origin.ts";
 export { describeAcmeProblem } from "./certificate-view.ts";
 export { type Authority, buildPrinterProfile } from "./certificates/apple-profile.ts";
 export {
@@ -30,18 +31,9 @@ export { CertificateFiles, isCertificateFile } from "./certificates/certificate-
 export type { Certificates } from "./certificates/certificate-selection.ts";
 export { coversHost, replaceUrlHost } from "./certificates/host-names.ts";
 export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./dns-sd-check.ts";
-export { findEncryptedOrigin } from "./encryption.ts";
 export { handlers } from "./handlers.ts";
 export { describeTestResult, toClockView } from "./network-view.ts";
 export { testNameOfBoxes, testPublicAddress } from "./public-address-trial.ts";
-export {
-  boxOrigin,
-  findUuidBox,
-  isPublicHost,
-  linkOrigin,
-  publicAddressOf,
-  publicOrigin,
-} from "./public-origin.ts";
 export { addSecurityTxt } from "./security-txt.ts";
 export type { NetworkService } from "./service.ts";
 export { addHstsHeader, addTrustRoutes } from "./trust.ts";

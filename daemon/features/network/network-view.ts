@@ -8,8 +8,8 @@ import type { NetworkTestResult } from "#runtime/network/network-test.ts";
 import { formatDuration } from "#words/format.ts";
 import { fill, type Key, type Language } from "#words/index.ts";
 import { describeFeatureProblem } from "#words/problems/connection-failure.ts";
+import { boxOrigin } from "./box-origin.ts";
 import { commonNameOf } from "./certificates/bundle.ts";
-import { ownOrigin, publicAddressOf } from "./public-origin.ts";
 import type { ClockView, networkRoutes } from "./routes/network.ts";
 import type { NetworkContext } from "./service.ts";
 
@@ -75,7 +75,10 @@ export function buildConfirmationAddress(
   origin: string | undefined,
 ): string {
   // The public address may have a reverse proxy's scheme and port.
-  const direct = origin !== undefined && origin === publicAddressOf(context) ? ownOrigin(context) : origin;
+  const direct =
+    origin !== undefined && origin === context.accounting.query({ name: "public-address" })
+      ? boxOrigin(context, "direct")
+      : origin;
   const { protocol, hostname, port } = new URL(direct ?? context.addresses().http);
   // With DHCP the new address is not known yet, so use the box's .local name, which follows the address.
   const host = confirm.address ?? context.certificates.state().local ?? hostname;

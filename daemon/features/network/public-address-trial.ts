@@ -1,11 +1,10 @@
 // Tests, from this box, whether the public address leads to the place's own pages.
 import { parsePublicAddress } from "#domain/boxes/public-address.ts";
 import { type NetworkTestResult, toFailedTest } from "#runtime/network/network-test.ts";
-import { publicAddressOf } from "./public-origin.ts";
 import type { NetworkContext } from "./service.ts";
 
 export async function testPublicAddress(context: NetworkContext, typed: string): Promise<NetworkTestResult> {
-  const name = publicAddressOf(context);
+  const name = context.accounting.query({ name: "public-address" });
   if (name === undefined || parsePublicAddress(typed) !== name)
     return { ok: false, code: "address-unsaved", facts: { name: typed } };
   try {

@@ -3,25 +3,26 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { dayMs } from "#domain/time-units.ts";
 import { dateOf } from "#runtime/clock.ts";
 import { toFullLanguage } from "#words/index.ts";
-import { linkOrigin } from "./public-origin.ts";
+import { boxOrigin } from "./box-origin.ts";
 import type { NetworkContext } from "./service.ts";
 
 /** The file is written from the settings at each request, so a copy of it need not last long. */
 const validMs = 30 * dayMs;
 
-/** Returns the origin of the box's pages for this client, with TLS if the box has it. */
-function findOrigin({ protocol, host }: FastifyRequest, { addresses }: NetworkContext): string {
-  const { http, https } = addresses();
-  if (protocol !== "https" && https !== undefined) return new URL(https).origin;
-  // Behind a proxy or a container's published port, only the client knows the name and port that work.
-  return (URL.parse(`${protocol}://${host}`) ?? new URL(https ?? http)).origin;
+/** Behind a proxy or a container's published port, only the client knows the name and port that work. */
+function findAskedOrigin(
+  { protocol, host }: FastifyRequest,
+  { addresses }: NetworkContext,
+): string | undefined {
+  const missesTls = protocol !== "https" && addresses().https !== undefined;
+  return missesTls ? undefined : URL.parse(`${protocol}://${host}`)?.origin;
 }
 
 /** Adds the route. Until the site names a contact, that is the section of the manual that says whom to tell. */
 export function addSecurityTxt(app: FastifyInstance, context: NetworkContext): void {
   app.get("/.well-known/security.txt", async (request, reply) => {
     const { language, network } = context.config;
-    const policy = `${linkOrigin(context, findOrigin(request, context))}/help/${toFullLanguage(language)}/network#flaws`;
+    const policy = `${boxOrigin(context, "site", findAskedOrigin(request, context))}/help/${toFullLanguage(language)}/network#flaws`;
     const contact = network.securityContact ?? policy;
     const lines = [
       ...(network.securityContact === undefined

@@ -16,7 +16,7 @@ import {
   type Message,
 } from "#domain/reports/user-notification.ts";
 import { minuteMs } from "#domain/time-units.ts";
-import { linkOrigin, publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { isAboutOneMail } from "#runtime/mail/mail-failure.ts";
 import type { Mail } from "#runtime/mail/smtp.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
@@ -185,7 +185,7 @@ async function buildMails(context: NotificationsContext, order: MailOrder): Prom
   const text = formatMessage(context, language, order.message);
   // An approver has to answer on a page, so a link that works only on the site is better than none.
   const isAsked = approvalStepOf(order.message) === "asked";
-  const origin = publicOrigin(context) ?? (isAsked ? linkOrigin(context) : "");
+  const origin = boxOrigin(context, "outside") ?? (isAsked ? boxOrigin(context, "site") : "");
   return [
     {
       to,
@@ -233,7 +233,7 @@ async function buildIncidentMails(
   context: NotificationsContext,
   { id, texts, since, isOver }: MailOrder & { readonly kind: "incident" },
 ): Promise<readonly Mail[]> {
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   return findIncidentRecipients(context, id).flatMap(({ to, language }) => {
     const found = texts[toFullLanguage(language)];
     if (!found) return [];

@@ -3,7 +3,7 @@ import type { Core } from "#core.ts";
 import { isKeyExpired } from "#domain/access/api-key.ts";
 import { defined } from "#domain/defined.ts";
 import { listFolderServers } from "#domain/jobs/scans/scan.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { formatDay } from "#words/format.ts";
 import { buildAccessibilityStatement as buildStatementFromFacts } from "./accessibility-statement.ts";
 import type { RegisterFacts } from "./privacy-register.ts";
@@ -17,7 +17,7 @@ export const buildCommonFacts = ({ accounting, settings, clock, zone }: Core) =>
 
 export async function buildAccessibilityStatement(context: PapersContext) {
   const { version } = context;
-  const site = linkOrigin(context);
+  const site = boxOrigin(context, "site");
   // A loopback or unspecified address means nothing to a reader, so the statement then shows no address.
   const isLocalOnly = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
   return buildStatementFromFacts({

@@ -3,7 +3,7 @@
 import { hasPermission } from "#domain/access/role-permissions.ts";
 import type { User } from "#domain/people/user.ts";
 import { refuse } from "#domain/refusal.ts";
-import { linkOrigin, publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { Call } from "#http/handler.ts";
 import { type Language, say } from "#words/index.ts";
@@ -26,9 +26,9 @@ export async function beginCheckout(
     .offers(me, hasPermission(me, "settings.change"))
     .some(({ name }) => name === contract);
   // The session's cookie holds only at the address where the person signed in.
-  const origin = browser.pageOrigin ?? linkOrigin(context, browser.origin);
+  const origin = browser.pageOrigin ?? boxOrigin(context, "site", browser.origin);
   if (!isOffered) return refuse("payment-off");
-  const notified = publicOrigin(context) ?? origin;
+  const notified = boxOrigin(context, "outside") ?? origin;
   const purpose = say(language, "payment.purpose");
   return context.payments.act("begin", {
     user: me.id,

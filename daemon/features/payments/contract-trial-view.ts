@@ -3,7 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import { resultsOfTrialNotes, trialResults } from "#domain/money/contract-trial.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
-import { publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { type Language, say } from "#words/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
 import { findPaymentProvider } from "./registry.ts";
@@ -20,7 +20,7 @@ export async function runContractTrial(
     return badInput("currency", "options", { options: currencies.join(", ") });
   const outcome = await context.payments.act("test", {
     ...request,
-    ...defined({ notified: publicOrigin(context) }),
+    ...defined({ notified: boxOrigin(context, "outside") }),
   });
   if (isRefusal(outcome)) return outcome;
   const { known, notes } = outcome;

@@ -1,7 +1,7 @@
 // The API handlers of the payments feature.
 import { defined } from "#domain/defined.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import { publicAddressOf, publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { userCreditSize } from "#http/approvals/request-size.ts";
 import type { Handlers } from "#http/handler.ts";
 import { beginCheckout } from "./checkout.ts";
@@ -27,7 +27,7 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
   // The contracts with payment providers.
 
   "GET /api/v1/payment-contracts": async (context, { language }) => {
-    const origin = publicOrigin(context);
+    const origin = boxOrigin(context, "outside");
     return {
       contracts: context.accounting
         .query({ name: "payment-contracts" })
@@ -42,7 +42,7 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
     const contract = await saveContract(context, params.contract, body, by);
     return isRefusal(contract)
       ? contract
-      : toContractView(context, contract, publicOrigin(context), language);
+      : toContractView(context, contract, boxOrigin(context, "outside"), language);
   },
 
   "DELETE /api/v1/payment-contracts/{contract}": (context, { params, by }) =>
@@ -52,7 +52,7 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
     runContractTrial(context, {
       contract,
       language,
-      ...defined({ origin: publicAddressOf(context) ?? browser.origin }),
+      ...defined({ origin: context.accounting.query({ name: "public-address" }) ?? browser.origin }),
     }),
 
   // Online payments. Operators see everybody's payments, and users see their own.

@@ -5,7 +5,7 @@ import { defined } from "#domain/defined.ts";
 import type { PrinterName, UserId } from "#domain/ids.ts";
 import { type UnitKind, unitKinds } from "#domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "#features/printers/index.ts";
 import { buildSessionView, openSession } from "#features/sign-in/index.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "#http/find-user.ts";
@@ -103,7 +103,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     handle: async (context, { body, by }) => {
       const guest = await addGuest(context, body, by);
       if (isRefusal(guest)) return guest;
-      return { user: buildUserView(context, guest.user), code: guest.code, page: linkOrigin(context) };
+      return { user: buildUserView(context, guest.user), code: guest.code, page: boxOrigin(context, "site") };
     },
   },
 

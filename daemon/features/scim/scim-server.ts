@@ -2,7 +2,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { readBearerToken, WrongTokens } from "#http/caller-authentication.ts";
 import { faultProblem } from "#http/error-responses.ts";
 import { limitBodyTime } from "#http/server.ts";
@@ -34,7 +34,7 @@ export function addScimServer(
     // The token may have ended while the body arrived.
     const caller = identifyCaller(context, wrongTokens, request);
     const { method, protocol, headers, params, query, body = "" } = request;
-    const base = linkOrigin(context, `${protocol}://${headers.host}`) + scimPath;
+    const base = boxOrigin(context, "site", `${protocol}://${headers.host}`) + scimPath;
     const path = (params as Record<string, string>)["*"] ?? "";
     if (Buffer.byteLength(body as string) > maxBodyBytes[/^\/*Groups/i.test(path) ? "groups" : "others"])
       throw new ScimError("too-large", path);

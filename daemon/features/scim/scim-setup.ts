@@ -16,7 +16,7 @@ import {
   scimOptions,
   splitAttributes,
 } from "#features/directories/index.ts";
-import { publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { scimPath } from "./rules/scim.ts";
 import { createScimMapper, listPushedAttributes, resolveScimAttributes } from "./scim-mapping.ts";
 import { loadGroups } from "./scim-reader.ts";
@@ -30,7 +30,7 @@ export function buildScimView(
   context: Omit<ScimContext, "pushes">,
   { name, options, token }: Source,
 ): ReturnType<PushedSources["describe"]> {
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   const maker = context.accounting.query({ name: "scim-actor", source: name })?.name;
   return {
     ...defined({ scim: scimOptions.safeParse(options).data }),

@@ -6,7 +6,7 @@ import { defined } from "#domain/defined.ts";
 import type { User } from "#domain/people/user.ts";
 import { mailedAddressPrefix } from "#domain/people/visit.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
-import { publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { completeView } from "#http/complete-view.ts";
 import { withUser } from "#http/find-user.ts";
 import type { Handlers } from "#http/handler.ts";
@@ -165,7 +165,8 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
     // The link in the mail leads to this very session, on each of the visitor's devices.
     if (query.keepLink && session.address.startsWith(mailedAddressPrefix)) return { done: true };
     const ended = await context.accounting.execute({ name: "end-session", by, hash: session.id });
-    const origin = session.provider === undefined || isRefusal(ended) ? undefined : publicOrigin(context);
+    const origin =
+      session.provider === undefined || isRefusal(ended) ? undefined : boxOrigin(context, "outside");
     const next = origin && (await context.providers.signOutAddress(session, origin));
     return next ? { ...ended, next } : ended;
   },
@@ -194,7 +195,7 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
   "GET /api/v1/sign-in-services/{service}/trial": async (context, { browser, language }) => {
     const trial = await context.providers.trialOf(
       browser.shown("sign-in") ?? "",
-      publicOrigin(context) ?? "",
+      boxOrigin(context, "outside") ?? "",
     );
     if (!trial) return refuse("sign-in-over");
     const user = trial.user && context.accounting.query({ name: "user", id: trial.user });
@@ -218,7 +219,7 @@ function toServiceView(
   language: Language,
 ): SignInServiceView {
   const { operators, fence, version = 1, ...provider } = stored;
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   const problem = provider.offered && context.providers.health.findProblem(stored);
   return completeView({
     ...provider,

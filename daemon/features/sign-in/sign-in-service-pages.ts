@@ -3,7 +3,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { isName, type ProviderName } from "#domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { mayUseRoute } from "#http/caller-authentication.ts";
 import { type BrowserRequest, createBrowser, identifyByCookie } from "#http/cookies-and-csrf.ts";
 import { limitBodyTime } from "#http/server.ts";
@@ -94,7 +94,7 @@ async function redirectToService(
 ): Promise<FastifyReply> {
   const { service } = request.params;
   const purpose = parsePurpose(request.query["for"]);
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   if (origin === undefined) return redirectBack(reply, purpose, service, refuse("public-name-needed"));
   const browser = createBrowser(request, reply);
   const isFromService = request.query["from"] === "service";
@@ -136,7 +136,7 @@ async function sendOwnMetadata(
   reply: FastifyReply,
 ): Promise<unknown> {
   const { accounting } = context;
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   if (!isName(params.service) || origin === undefined) return reply.callNotFound();
   const provider = accounting.query({ name: "provider", provider: params.service });
   const signsRequests = !provider || provider.signsRequests === true;
@@ -169,7 +169,7 @@ async function handleServiceSignOut(
   const ended = await context.providers.endByProvider(
     request.params.service,
     message,
-    publicOrigin(context) ?? "",
+    boxOrigin(context, "outside") ?? "",
     createBrowser(request, reply).shown("session"),
   );
   // Providers load this address in a frame. Its answer has nothing to click.
@@ -204,7 +204,7 @@ async function handleServiceResponse(
   reply: FastifyReply,
 ): Promise<FastifyReply> {
   const { service } = request.params;
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   const form = (typeof request.body === "string" ? {} : (request.body ?? {})) as Record<string, string>;
   // A CAS server sends its sign-out requests to this sign-in callback URL too, because it knows no other URL
   // of the box.

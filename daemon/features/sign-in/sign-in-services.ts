@@ -6,7 +6,7 @@ import type { IdentityProvider } from "#domain/access/identity-provider.ts";
 import { defined } from "#domain/defined.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
-import { publicOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import type { HandlerInput } from "#http/route.ts";
 import type { Outcome } from "#state/commands.ts";
 import { ensureSamlKey } from "./providers/own-key.ts";
@@ -55,7 +55,7 @@ export async function setProvider(
   const described = await describeByMetadata(context, kind, before, change);
   if (isRefusal(described)) return described;
   const changes = { ...typed, ...described };
-  const origin = publicOrigin(context);
+  const origin = boxOrigin(context, "outside");
   const candidate = {
     ...before,
     ...changes,
@@ -119,6 +119,6 @@ export async function removeProvider(
 
 /** Lists the services that the sign-in page offers: none while the box has no public name. */
 export const listOfferedProviders = (context: Core & SessionService): IdentityProvider[] =>
-  publicOrigin(context) === undefined
+  boxOrigin(context, "outside") === undefined
     ? []
     : context.accounting.query({ name: "providers" }).filter(({ offered }) => offered);

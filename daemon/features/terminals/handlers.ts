@@ -101,7 +101,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     if (isRefusal(token)) return token;
     // The token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
-    return { token, address: `${report?.origin ?? boxOrigin(context, origin)}/kiosk#${token}` };
+    return { token, address: `${report?.origin ?? boxOrigin(context, "this-box", origin)}/kiosk#${token}` };
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>

@@ -4,7 +4,7 @@ import type { StartupCore } from "#core.ts";
 import type { TerminalName } from "#domain/ids.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { Copiers } from "#features/copiers/index.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import type { CardBinding, CardReading } from "#features/people/index.ts";
 import type { SignIn } from "#features/sign-in/index.ts";
 import type { PaymentDevices } from "#features/tills/index.ts";
@@ -84,14 +84,14 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
   const walkUps = new WalkUpPoints({
     ...core,
     ...needs,
-    origin: () => linkOrigin({ ...core, ...needs }),
+    origin: () => boxOrigin({ ...core, ...needs }, "site"),
   });
   shutdown.add("photocopies without an account", () => walkUps.stop());
   const terminalSessions = new TerminalSessionLog(clock);
   const running = new RunningTerminals({
     ...core,
     visits: terminalSessions,
-    origin: () => linkOrigin({ ...core, ...needs }),
+    origin: () => boxOrigin({ ...core, ...needs }, "site"),
     service: { ...service, attachWalkUp: (name, terminal) => walkUps.attach(name, terminal) },
     monitor: printing.monitor,
   });

@@ -3,7 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import type { PrinterName, TerminalName } from "#domain/ids.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { findServiceWithOwnPasswords } from "#features/sign-in/index.ts";
 import { printerTitleOf, printerTitles } from "#http/printer-titles.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
@@ -52,7 +52,7 @@ export async function buildKioskView(
  * it.
  */
 function buildPortalUrl(context: TerminalsContext, printers: readonly PrinterName[]): string {
-  const url = new URL(linkOrigin(context));
+  const url = new URL(boxOrigin(context, "site"));
   const [printer, ...others] = printers;
   if (printer === undefined || others.length > 0) return url.href;
   url.search = new URLSearchParams({ printer, code: currentPresenceCode(context, printer) }).toString();

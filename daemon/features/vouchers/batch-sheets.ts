@@ -2,7 +2,7 @@
 import { defined } from "#domain/defined.ts";
 import { formatVoucherCode } from "#domain/money/voucher-code.ts";
 import { notFound, type Refusal } from "#domain/refusal.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import type { FileAnswer } from "#http/handler.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { makeFileInThread } from "#runtime/file-threads/runner.ts";
@@ -33,7 +33,7 @@ export async function printBatch(
     language,
     currency: context.currency,
     zone: context.zone,
-    page: linkOrigin(context),
+    page: boxOrigin(context, "site"),
     ...defined({ endsAt }),
   };
   return {

@@ -2,14 +2,7 @@
 import type { Core } from "#core.ts";
 import { ownTrustOf } from "#domain/boxes/clock-trust.ts";
 import { dayMs } from "#domain/time-units.ts";
-import {
-  coversHost,
-  describeAcmeProblem,
-  findEncryptedOrigin,
-  linkOrigin,
-  type NetworkService,
-  publicAddressOf,
-} from "#features/network/index.ts";
+import { boxOrigin, coversHost, describeAcmeProblem, type NetworkService } from "#features/network/index.ts";
 import { listMissingOfficePackages } from "#printing/documents/convert/pdf-converters.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import { formatDate } from "#words/format.ts";
@@ -41,8 +34,11 @@ export function* checkReverseProxies({ proxyWatch, config }: Core): Iterable<Fin
 
 /** Behind a reverse proxy, a box cannot know the scheme and port that its links need. */
 export function* checkLinks(context: Core & Pick<NetworkService, "addresses">): Iterable<FindingFacts> {
-  const address = linkOrigin(context);
-  if (publicAddressOf(context) === undefined && context.proxyWatch.isOriginUnused(address))
+  const address = boxOrigin(context, "site");
+  if (
+    context.accounting.query({ name: "public-address" }) === undefined &&
+    context.proxyWatch.isOriginUnused(address)
+  )
     yield { level: "advice", code: "proxy-links", facts: { address } };
 }
 
@@ -174,7 +170,7 @@ export function* checkCertificate(
 
 /** Proposes to make the pages TLS only once that is possible, and reports a box that cannot keep to it. */
 export function* checkPlainPages(context: DiagnosisContext): Iterable<FindingFacts> {
-  const isPossible = findEncryptedOrigin(context) !== undefined;
+  const isPossible = boxOrigin(context, "encrypted") !== undefined;
   const { plainPages } = context.config.listen;
   if (plainPages && isPossible) yield { level: "advice", code: "pages-plain" };
   if (!plainPages && !isPossible) yield { level: "needs", code: "pages-still-plain" };

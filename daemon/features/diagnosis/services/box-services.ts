@@ -2,9 +2,8 @@
 
 import { isOnOwnDisk } from "#domain/boxes/nightly-backup.ts";
 import {
+  boxOrigin,
   describeTestResult,
-  linkOrigin,
-  publicAddressOf,
   testNameOfBoxes,
   testPublicAddress,
 } from "#features/network/index.ts";
@@ -65,7 +64,7 @@ export const network: ServiceEntry<DiagnosisContext> = {
     const { certificates, config, zone } = context;
     const { inForce } = certificates.state();
     return [
-      ["service.fact.address", URL.parse(linkOrigin(context))?.host ?? ""],
+      ["service.fact.address", URL.parse(boxOrigin(context, "site"))?.host ?? ""],
       [
         "service.fact.certificate",
         inForce
@@ -76,7 +75,7 @@ export const network: ServiceEntry<DiagnosisContext> = {
     ];
   },
   planTest(context) {
-    const address = publicAddressOf(context);
+    const address = context.accounting.query({ name: "public-address" });
     const setup = address ?? context.certificates.publicName;
     if (setup === undefined) return undefined;
     return {

@@ -7,7 +7,7 @@ import type { Source } from "#domain/people/user-source.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import { describeSourceProblem, trySavedSource } from "#features/directories/index.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { runContractTrial } from "#features/payments/index.ts";
 import { describeAdvice, tryProvider } from "#features/sign-in/index.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
@@ -105,7 +105,7 @@ export const signIn: ServiceEntry<DiagnosisContext> = {
         tryEach(
           providers,
           async (provider) => {
-            const advice = await tryProvider(context, provider, linkOrigin(context));
+            const advice = await tryProvider(context, provider, boxOrigin(context, "site"));
             return advice && ((language) => describeAdvice(language, advice));
           },
           (language) => say(language, "service.test.sign-in"),

@@ -4,7 +4,7 @@ import { hash } from "node:crypto";
 import { defined } from "#domain/defined.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import { linkOrigin } from "#features/network/index.ts";
+import { boxOrigin } from "#features/network/index.ts";
 import { drawSlipSecrets } from "#features/sign-in/index.ts";
 import { applyToEach } from "#http/bulk-actions.ts";
 import { Fault } from "#runtime/faults.ts";
@@ -40,7 +40,7 @@ export async function giveSlips(
 ): Promise<SlipResult | Refusal> {
   const plan = await planSlips(context, order, language);
   if (isRefusal(plan)) return plan;
-  const request = { order, by, language, page: linkOrigin(context) };
+  const request = { order, by, language, page: boxOrigin(context, "site") };
   const recipients = new Map(plan.recipients.map((recipient) => [recipient.user.login, recipient]));
   const given = new Map<string, PrintedSlip>();
   const { done, failed } = await applyToEach(

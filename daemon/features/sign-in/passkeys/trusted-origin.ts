@@ -1,6 +1,5 @@
 // Decides at which addresses passkeys work. A request only chooses among the box's configured names.
 import { isIP } from "node:net";
-import { publicAddressOf } from "#features/network/index.ts";
 import type { Browser } from "#http/cookies-and-csrf.ts";
 import type { SignInContext } from "../service.ts";
 
@@ -23,7 +22,7 @@ export function listTrustedOrigins(box: NamedBox): string[] {
       ...(name === "localhost" ? at(http, name) : []),
       ...at(`https://${name}`, name),
     ]);
-  const chosen = URL.parse(publicAddressOf(box) ?? "");
+  const chosen = URL.parse(box.accounting.query({ name: "public-address" }) ?? "");
   const isUsable = chosen?.protocol === "https:" && !/^\[|^[\d.]+$/.test(chosen.hostname);
   return isUsable ? [chosen.origin, ...named] : named;
 }

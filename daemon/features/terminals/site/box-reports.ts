@@ -30,7 +30,7 @@ export function serveReports(context: TerminalsContext): void {
 function buildReport(context: TerminalsContext, language: Language): DeviceReport {
   const { accounting, config, copiers } = context;
   return {
-    origin: boxOrigin(context),
+    origin: boxOrigin(context, "this-box"),
     terminals: config.terminals.map(({ name }) => ({
       name,
       devices: listDeviceViews(context, name as TerminalName, language),

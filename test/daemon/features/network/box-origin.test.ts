@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "#domain/ids.ts";
-import { boxOrigin, linkOrigin, publicOrigin, testPublicAddress } from "#features/network/index.ts";
+import { boxOrigin, testPublicAddress } from "#features/network/index.ts";
 import { publicAddresses } from "#features/network/public-addresses.ts";
 import { pageAddress } from "#runtime/network/addresses.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -22,19 +22,24 @@ function createBox(publicAddress: string) {
 
 test("the public address replaces the box's and the request's, except in a link back to the box that was asked", () => {
   const listOrigins = (box: ReturnType<typeof createBox>) => [
-    linkOrigin(box),
-    linkOrigin(box, asked),
-    publicOrigin(box),
-    boxOrigin(box, asked),
-    boxOrigin(box),
+    boxOrigin(box, "site"),
+    boxOrigin(box, "site", asked),
+    boxOrigin(box, "outside"),
+    boxOrigin(box, "this-box", asked),
+    boxOrigin(box, "this-box"),
+    boxOrigin(box, "direct"),
   ];
-  assert.deepEqual(listOrigins(createBox("")), [own, asked, undefined, asked, own]);
-  assert.deepEqual(listOrigins(createBox(chosen)), [chosen, chosen, chosen, asked, chosen]);
+  assert.deepEqual(listOrigins(createBox("")), [own, asked, undefined, asked, own, own]);
+  assert.deepEqual(listOrigins(createBox(chosen)), [chosen, chosen, chosen, asked, chosen, own]);
+});
+
+test("a request under the public host with another port gets the public address in a link to this box", () => {
+  assert.equal(boxOrigin(createBox(chosen), "this-box", "http://print.example:8080"), chosen);
 });
 
 test("a link to this box leads no other device to the administrator's own machine", () => {
   for (const host of ["localhost", "127.0.0.1", "[::1]"])
-    assert.equal(boxOrigin(createBox(""), `http://${host}:8080`), own);
+    assert.equal(boxOrigin(createBox(""), "this-box", `http://${host}:8080`), own);
 });
 
 test("under a shared name, a link to one of several boxes has that box's address, also if flags set its listeners", () => {
@@ -45,9 +50,9 @@ test("under a shared name, a link to one of several boxes has that box's address
   const listen = { http: everywhere, https: everywhere, ipp: everywhere };
   const listening = { ipp: "", http: "", https: "https://0.0.0.0:8443" };
   const addresses = (form?: "unnamed") => publicAddresses(listening, listen, form ? undefined : publicName);
-  assert.equal(boxOrigin({ ...deps, addresses }), "https://print.example:8443");
+  assert.equal(boxOrigin({ ...deps, addresses }, "this-box"), "https://print.example:8443");
   world.apply(new Map([[keys.box("annex" as BoxId), { id: "annex", name: "annex" }]]));
-  assert.equal(boxOrigin({ ...deps, addresses }), pageAddress(listening.https, everywhere.host));
+  assert.equal(boxOrigin({ ...deps, addresses }, "this-box"), pageAddress(listening.https, everywhere.host));
 });
 
 test("the public address passes its test only if the place's own pages answer there", async () => {

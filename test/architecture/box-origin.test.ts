@@ -1,0 +1,25 @@
+// Keeps the choice of the box's own address in `boxOrigin`. A second choice would have to ask for the public address.
+import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+/** The features that ask for the public address, with the reason of each that does not call `boxOrigin` for it. */
+const readers = [
+  "diagnosis/findings/machine.ts", // advises to set one
+  "diagnosis/services/box-services.ts", // tests it
+  "network/box-origin.ts",
+  "network/network-view.ts", // recognises a request that came through it
+  "network/public-address-trial.ts", // tests it
+  "payments/handlers.ts", // a contract's trial has no origin unless the place or the browser gives one
+  "settings/establishment.ts", // shows the setting
+  "sign-in/passkeys/trusted-origin.ts", // lists every origin that a browser may use, and hands out none
+];
+
+test("only boxOrigin builds a link from the public address", () => {
+  const features = join(import.meta.dirname, "../../daemon/features");
+  const found = globSync("**/*.ts", { cwd: features }).filter((file) =>
+    readFileSync(join(features, file), "utf8").includes('name: "public-address"'),
+  );
+  assert.deepEqual(found.sort(), readers);
+});
