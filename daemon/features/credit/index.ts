@@ -3,6 +3,7 @@
 import type { StartupCore } from "#core.ts";
 import { startBookingDueGrants } from "./grant-timer.ts";
 
+export { sumDebits, sumVat } from "./book-mistakes.ts";
 export { measureMove, moveCharge, tryMove } from "./charge-move.ts";
 export {
   bookCredit,
@@ -21,7 +22,6 @@ export {
   summarizeJobMoney,
   withCurrentPayer,
 } from "./job-refund-lookup.ts";
-export { mistakeFindings } from "./mistake-findings.ts";
 export { findMixedCharge } from "./refund-requests.ts";
 export { jobDetailsOf, listPriceLines, toStatementRows } from "./statement-view.ts";
 

@@ -3,12 +3,12 @@
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { mistakeFindings } from "#features/credit/index.ts";
 import { printerTitles } from "#http/printer-titles.ts";
 import { inTurns } from "#runtime/event-loop.ts";
 import type { Key } from "#words/en.ts";
 import { type FindingCode, topicOf } from "#words/finding-codes.ts";
 import { fill, isKey, type Language } from "#words/say.ts";
+import { checkMistakes } from "./findings/book-mistakes.ts";
 import { checkAbsentBoxes, checkReturnedBoxes } from "./findings/boxes.ts";
 import {
   checkFaultTolerance,
@@ -122,7 +122,7 @@ export const checkSite = (context: DiagnosisContext, language: Language): Promis
     () => checkRollout(context, language),
     () => checkReturnedBoxes(context, language),
     () => checkTakeovers(context),
-    () => mistakeFindings(context, language),
+    () => checkMistakes(context, language),
   ]);
 
 /** Finds what may differ from box to box. The other boxes ask for these findings, and show them too. */

@@ -7,6 +7,7 @@ import type { LoginKeeper } from "#domain/people/erasure.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { readDispensableFile, type Stored } from "#runtime/formats/json-file.ts";
 import type { Log } from "#runtime/logs/log.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 /**
  * The places at which the wizard can resume, in order. The console shows `network` as a part of `place`, and
@@ -47,14 +48,11 @@ export interface FirstRun extends LoginKeeper {
 export async function openFirstRun(data: string, log?: Log): Promise<FirstRun> {
   const file = join(data, "first-run.json");
   let state = await readDispensableFile(file, firstRunState, log);
-  let last = Promise.resolve();
+  const enqueue = createSerialQueue();
   /** Serialise the writes, because two browsers may be using the wizard. */
   const save = (next: FirstRunState | undefined): Promise<void> => {
     state = next;
-    last = last.then(() =>
-      next === undefined ? rm(file, { force: true }) : replaceFile(file, JSON.stringify(next)),
-    );
-    return last;
+    return enqueue(() => (next ? replaceFile(file, JSON.stringify(next)) : rm(file, { force: true })));
   };
   return {
     state: () => state,

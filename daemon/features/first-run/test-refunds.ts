@@ -12,6 +12,7 @@ import { refundJob } from "#features/credit/index.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { readDispensableFile, type Stored, storedText } from "#runtime/formats/json-file.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 const dueRefund = z.object({
   job: storedText<JobId>(),
@@ -29,12 +30,8 @@ export async function openTestRefunds(core: StartupCore): Promise<(refund: DueRe
   const file = join(core.data, "test-prints.json");
   const due = new Set(await readDispensableFile(file, z.array(dueRefund), core.log));
   let timer: ScheduledTask | undefined;
-  let saving = Promise.resolve();
-  const save = (): Promise<void> => {
-    const write = (): Promise<void> => replaceFile(file, JSON.stringify([...due]));
-    saving = saving.then(write, write);
-    return saving;
-  };
+  const enqueue = createSerialQueue();
+  const save = (): Promise<void> => enqueue(() => replaceFile(file, JSON.stringify([...due])));
   const pass = async (): Promise<void> => {
     for (const each of due) {
       const row = core.books.endedJob(each.job);

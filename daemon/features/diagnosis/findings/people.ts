@@ -102,13 +102,12 @@ export function* checkUnaskedActivities({ accounting }: Core): Iterable<FindingF
 export function* checkShortCodes(core: Core): Iterable<FindingFacts> {
   const people = core.accounting.query({ name: "short-codes" });
   if (people.length === 0) return;
-  const shownNames = people.slice(0, maxNamesShown).map((user) => user.name || user.login);
+  const names = people.map((user) => user.name || user.login);
   const users = core.accounting.query({ name: "user-count" });
-  const logins = [...shownNames, ...(people.length > shownNames.length ? ["…"] : [])].join(", ");
   const facts = {
     n: people.length,
-    logins,
-    login: shownNames[0] ?? "",
+    logins: joinNames(names),
+    login: names[0] ?? "",
     users,
     digits: requiredCodeDigits(users),
     asked: newCodeDigits(users),

@@ -21,7 +21,7 @@ import { isSilence, remedySentence, wayRoundSentence } from "#words/printing/way
 import { fill, type Language } from "#words/say.ts";
 import type { DiagnosisContext } from "../service.ts";
 import type { BoxStatus } from "../status.ts";
-import { buildInstallCommand, type FindingFacts, maxNamesShown } from "./finding.ts";
+import { buildInstallCommand, type FindingFacts, joinNames, maxNamesShown } from "./finding.ts";
 
 /**
  * How long a job that awaits an administrator's review is listed among the box's problems. It stays in the
@@ -269,13 +269,8 @@ export async function checkUnexplainedPages(
   if (worst === undefined) return [];
   const sum = (field: "pages" | "amount"): number => sumBy(found, (each) => each[field]);
   const titleOf = (printer: string): string => printerDisplayName(context, printer as PrinterName);
-  const shownNames = found
-    .slice(0, maxNamesShown)
-    .map(({ printer, pages }) => `${titleOf(printer)} ${formatCount(language, pages)}`);
-  const names =
-    found.length === 1
-      ? titleOf(worst.printer)
-      : [...shownNames, ...(found.length > shownNames.length ? ["…"] : [])].join(", ");
+  const counted = found.map(({ printer, pages }) => `${titleOf(printer)} ${formatCount(language, pages)}`);
+  const names = found.length === 1 ? titleOf(worst.printer) : joinNames(counted);
   const amount = formatMoney(language, money(sum("amount")), context.currency);
   return [
     {

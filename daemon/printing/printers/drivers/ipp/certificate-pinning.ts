@@ -6,6 +6,7 @@ import { z } from "zod";
 import { Fault } from "#runtime/faults.ts";
 import { replaceFile } from "#runtime/files.ts";
 import { readJsonFile } from "#runtime/formats/json-file.ts";
+import { createSerialQueue } from "#runtime/serial-queue.ts";
 
 export interface CertificateTrust {
   /**
@@ -41,11 +42,8 @@ export async function openTrust(file: string): Promise<CertificateTrust> {
     "Remove it to trust printers anew",
   );
   const pins = new Map(Object.entries(saved ?? {}));
-  let lastSave: Promise<void> = Promise.resolve();
-  const save = (): Promise<void> => {
-    lastSave = lastSave.catch(() => undefined).then(() => writePins(file, pins));
-    return lastSave;
-  };
+  const enqueue = createSerialQueue();
+  const save = (): Promise<void> => enqueue(() => writePins(file, pins));
   return {
     async accept(authority, fingerprint) {
       const pinned = pins.get(authority);

@@ -3,27 +3,25 @@
 import type { Core } from "#core.ts";
 import { type BookMistake, isCorrectable } from "#domain/money/book-mistakes.ts";
 import { money } from "#domain/money/money.ts";
+import { sumDebits, sumVat } from "#features/credit/index.ts";
 import { isFault } from "#runtime/faults.ts";
 import { formatMoney } from "#words/format.ts";
 import type { Language } from "#words/say.ts";
-import { sumDebits, sumVat } from "./book-mistakes.ts";
+import { type FindingFacts, joinNames } from "./finding.ts";
 
 /**
  * How long an API request waits for the check of the ledger for mistakes. The first check of a large ledger
  * takes longer and continues in the background, and a later request gets the result.
  */
 const reviewWaitMs = 1_000;
-const maxNamed = 5;
 
 /**
  * Returns diagnostic findings about wrong VAT and unpaid amounts, and about cash till entries that make the yearly archive fail
  * verification.
  */
-export async function mistakeFindings(core: Core, language: Language) {
+export async function checkMistakes(core: Core, language: Language): Promise<FindingFacts[]> {
   const all = await reviewWithin(core, reviewWaitMs);
-  if (!all) return [{ level: "advice", code: "books-in-review" } as const];
-  const formatNames = (names: readonly string[]): string =>
-    [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ["…"] : [])].join(", ");
+  if (!all) return [{ level: "advice", code: "books-in-review" }];
   const taxed = all.filter(({ vat }) => vat);
   const unpaid = all.filter(({ debit }) => debit);
   const receipts = all.flatMap(({ receipt }) => receipt ?? []);
@@ -37,12 +35,12 @@ export async function mistakeFindings(core: Core, language: Language) {
       code: "books-unpaid",
       facts: { n: unpaid.length, amount: formatMoney(language, money(sumDebits(unpaid)), core.currency) },
     },
-    { code: "archive-receipts", facts: { n: receipts.length, receipts: formatNames(receipts) } },
-    { code: "archive-lines", facts: { n: rows.length, rows: formatNames(rows) } },
+    { code: "archive-receipts", facts: { n: receipts.length, receipts: joinNames(receipts) } },
+    { code: "archive-lines", facts: { n: rows.length, rows: joinNames(rows) } },
   ] as const;
   return found
     .filter(({ facts }) => facts.n > 0)
-    .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }) as const);
+    .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }));
 }
 
 /**
