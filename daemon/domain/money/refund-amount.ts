@@ -3,6 +3,7 @@ import { defined } from "../defined.ts";
 import { type OrderId, type ReservationId, revenueAccount, type UserId, unreservedChargeId } from "../ids.ts";
 import { payingAccount } from "../limits/purse.ts";
 import { type CountedUse, noUse, type QuotaUse } from "../limits/quota-usage.ts";
+import { badInput, type Refusal } from "../refusal.ts";
 import { sumBy } from "../sum.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
@@ -105,6 +106,29 @@ export function refundedPages(
       ? shareOf(paid.colorPages, pages, paid.pages)
       : paid.colorPages + shareOf(offered.colorPages, pages - paid.pages, offered.pages);
   return { pages, colorPages: request.colorPages ?? colorPages };
+}
+
+/** Returns how many of so many refunded pages can be in colour. */
+export const colorRangeOf = (whole: RefundedPages, pages: number): { min: number; max: number } => ({
+  min: Math.max(0, pages - (whole.pages - whole.colorPages)),
+  max: Math.min(pages, whole.colorPages),
+});
+
+/** Refuses a refund of nothing, or of more than was paid or printed. */
+export function checkRefundSize(
+  whole: ChargeSize,
+  amount: number,
+  { pages, colorPages }: RefundedPages,
+): Refusal | undefined {
+  if (amount < 0 || (amount === 0 && pages === 0)) return badInput("amount", "positive");
+  if (amount > whole.paid) return badInput("amount", "most-money", { total: money(whole.paid) });
+  if (!Number.isSafeInteger(pages) || pages < 0) return badInput("pages", "too-small", { n: 0 });
+  if (pages > whole.pages) return badInput("pages", "too-big", { n: whole.pages });
+  const { min, max } = colorRangeOf(whole, pages);
+  if (colorPages > max) return badInput("colorPages", "too-big", { n: max });
+  if (!Number.isSafeInteger(colorPages) || colorPages < min)
+    return badInput("colorPages", "too-small", { n: min });
+  return undefined;
 }
 
 /**

@@ -11,7 +11,7 @@ import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
-import { priceOfPages } from "#words/money/refund-size.ts";
+import { colorRangeOf, priceOfPages } from "#words/money/refund-size.ts";
 import { describeDecision, isGranted } from "#words/money/refunds.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
@@ -138,15 +138,14 @@ function DecisionForm({ request, done }: DecisionProps) {
     done,
   );
   const pages = Number(form.values.pages);
-  const maxColor = Math.min(pages, mixed?.colorPages ?? 0);
-  const minColor = mixed ? Math.max(0, pages - printed + mixed.colorPages) : 0;
-  const asksColor = minColor < maxColor;
-  const colorPages = asksColor ? Number(color) : maxColor;
-  const isPriced =
-    pages > 0 && !(asksColor && (color === "" || colorPages < minColor || colorPages > maxColor));
-  const price = mixed
-    ? priceOfPages({ charge: mixed }, mixed, pages, colorPages)
-    : Math.round((request.amount * pages) / Math.max(1, request.pages));
+  const { min, max } = mixed ? colorRangeOf(mixed, pages) : { min: 0, max: 0 };
+  const asksColor = min < max;
+  const colorPages = asksColor ? Number(color) : max;
+  const isPriced = pages > 0 && !(asksColor && (color === "" || colorPages < min || colorPages > max));
+  // Offered pages are worth no money, so the amount for another number of pages is known only to the box.
+  const isProportional = !request.offered || pages === request.pages;
+  const share = isProportional ? Math.round((request.amount * pages) / Math.max(1, request.pages)) : 0;
+  const price = mixed ? priceOfPages({ charge: mixed }, mixed, pages, colorPages) : share;
   const isAnswered = reason.trim() !== "";
   return (
     <>
@@ -161,8 +160,8 @@ function DecisionForm({ request, done }: DecisionProps) {
         <NumberInput
           label={say("admin.job.refund.color")}
           {...form.getInputProps("color")}
-          min={minColor}
-          max={maxColor}
+          min={min}
+          max={max}
           allowDecimal={false}
         />
       )}

@@ -8,7 +8,7 @@ import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { priceOfPages, refundedPages } from "#words/money/refund-size.ts";
+import { checkRefundSize, colorRangeOf, priceOfPages, refundedPages } from "#words/money/refund-size.ts";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
 type Charge = NonNullable<JobMoney["refundablePages"]> &
@@ -51,13 +51,11 @@ function calculateRefundSize(form: Fields<RefundValues>, whole: Charge) {
     ...(typedPages === undefined ? {} : { pages: Number(typedPages) }),
   });
   const { pages } = derived;
-  const maxColor = Math.min(pages, whole.colorPages);
-  const minColor = Math.max(0, pages - whole.pages + whole.colorPages);
-  const colorPages = Math.max(minColor, Math.min(maxColor, Number(typedColor ?? derived.colorPages)));
+  const range = colorRangeOf(whole, pages);
+  const colorPages = Math.max(range.min, Math.min(range.max, Number(typedColor ?? derived.colorPages)));
   const price = priceOfPages({ charge: whole }, whole, pages, colorPages);
   const amount = typedAmount ? typedAmount.amount : price;
-  const isValid =
-    amount !== undefined && amount >= 0 && amount <= paid && pages <= whole.pages && amount + pages > 0;
+  const isValid = amount !== undefined && !checkRefundSize(whole, amount, { pages, colorPages });
   const isDerived = typedPages === undefined && typedColor === undefined;
   return {
     pages,
@@ -69,8 +67,7 @@ function calculateRefundSize(form: Fields<RefundValues>, whole: Charge) {
     colorField: {
       ...form.getInputProps("typedColor"),
       value: typedColor === "" ? "" : colorPages,
-      min: minColor,
-      max: maxColor,
+      ...range,
     },
     suggested: typedAmount ? undefined : price,
     setAmount: (typed: number | undefined): void => form.setValues({ typedAmount: { amount: typed } }),

@@ -39,16 +39,15 @@ import { type Money, zero } from "#domain/money/money.ts";
 import {
   type ChargeRows,
   chargeIdOf,
+  checkRefundSize,
   orderOfCharge,
-  type Refundable,
-  type RefundedPages,
   refundableOf,
   refundedOffer,
   refundedPages,
   refundedUse,
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
 import { quotaUsageOf } from "#state/limits/quota-usage.ts";
 import { zoneOfOwner } from "#state/limits/remaining-quota.ts";
 import { mayPrintFor } from "#state/money/activities.ts";
@@ -108,8 +107,10 @@ export function refundCharge(command: Command<"refund">, view: View): { balance:
   const refundable = refundableOf(rows);
   if (!refundable || id !== refundCommandId(reservation)) return refuse("job-not-possible");
   const pages = refundedPages(refundable, command);
-  const refused = validateRefundSize(command, refundable, pages);
+  const isOwner = command.user === refundable.user;
+  const refused = checkRefundSize(isOwner ? refundable : { ...refundable, paid: zero }, amount, pages);
   if (refused) return refused;
+  if (!isOwner) return refuse("job-not-possible");
   const counted = countedUseOf(view, rows);
   const use = counted ? refundedUse(counted, rows, refundable, { ...pages, amount }) : noUse;
   const offered = refundedOffer(counted?.offered, refundable, { ...pages, amount });
@@ -153,25 +154,6 @@ export function bookRefund(
     refunded,
     ...defined({ chargedAt: charge?.at }),
   });
-}
-
-function validateRefundSize(
-  { user, amount }: Command<"refund">,
-  refundable: Refundable,
-  { pages, colorPages }: RefundedPages,
-): Refusal | undefined {
-  const paid = user === refundable.user ? refundable.paid : zero;
-  if (amount < 0 || (amount === 0 && pages === 0)) return badInput("amount", "positive");
-  if (amount > paid) return badInput("amount", "most-money", { total: paid });
-  if (user !== refundable.user) return refuse("job-not-possible");
-  if (!Number.isSafeInteger(pages) || pages < 0) return badInput("pages", "too-small", { n: 0 });
-  if (pages > refundable.pages) return badInput("pages", "too-big", { n: refundable.pages });
-  const maxColor = Math.min(pages, refundable.colorPages);
-  const minColor = Math.max(0, pages - (refundable.pages - refundable.colorPages));
-  if (colorPages > maxColor) return badInput("colorPages", "too-big", { n: maxColor });
-  if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
-    return badInput("colorPages", "too-small", { n: minColor });
-  return undefined;
 }
 
 /**
