@@ -7,10 +7,13 @@ import {
   type Quote,
   quoteDocument,
   quotePrintedPart,
+  type UserPrices,
+  waivePrices,
 } from "../jobs/charges/price.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket, tallyOfCopy } from "../jobs/document.ts";
 import type { JobReport, JobRow } from "../money/ledger.ts";
 import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
+import { judgeByRows, type Rights, selectRightRows } from "./access-right.ts";
 import { toLocalTime } from "./opening-hours.ts";
 import {
   type Rule,
@@ -59,6 +62,8 @@ export interface TrialQuery {
   readonly oneSided?: readonly PrinterName[];
   /** Prices at each printer. */
   readonly prices: Readonly<Partial<Record<PrinterName, PriceProfile>>>;
+  /** Present if somebody has the right "free": all rights, and the groups that each printer is in. */
+  readonly free?: { readonly rights: Rights; readonly groups: Readonly<Record<string, readonly string[]>> };
   /** If present, only the prints of these people count. */
   readonly users?: readonly UserId[];
 }
@@ -83,10 +88,9 @@ export const unrecordedFacts = ["source", ...Object.keys(unrecorded)] as Unrecor
 const maxExamples = 20;
 
 /** Dry-runs a rule on past prints, at the current prices. Jobs without report data are skipped. */
-export function tryRule(
-  { rule: { off: _off, ...tried }, zone, zones, oneSided = [], prices, users }: TrialQuery,
-  rows: Iterable<JobRow>,
-): RuleTrial {
+export function tryRule(query: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
+  const { off: _off, ...tried } = query.rule;
+  const { zone, zones, oneSided = [], users } = query;
   const rule = { ...tried, when: { ...tried.when } };
   for (const name of Object.values(unrecorded).flat()) delete rule.when[name];
   const { sources, ...anySource } = rule.when;
@@ -96,17 +100,18 @@ export function tryRule(
   let examined = 0;
   let touched = 0;
   const included = users && new Set<UserId | undefined>(users);
+  const findPrices = createPriceFinder(query);
   for (const row of rows) {
     if (included && !included.has(row.user)) continue;
     const { printer, report } = row;
-    const profile = printer && prices[printer];
-    if (!printer || !report || !profile || row.impressions === 0 || (row.service ?? "print") !== "print")
-      continue;
+    if (!printer || !report || row.impressions === 0 || (row.service ?? "print") !== "print") continue;
+    const own = findPrices(printer, row.at, report.groups);
+    if (!own) continue;
     examined++;
     const job = toRuledJob(row, printer, report);
-    const pricedBy = (by: PriceProfile) => (ticket: Ticket) => quoteRow(row, job, ticket, by);
+    const pricedBy = (by: UserPrices) => (ticket: Ticket) => quoteRow(row, job, ticket, by);
     const can = ({ sides }: Ticket): boolean => sides === job.ticket.sides || !oneSided.includes(printer);
-    const at = { priced: pricedBy(profile), can };
+    const at = { priced: pricedBy(own), can };
     const outcome = runRules(
       [report.source ? rule : { ...rule, when: anySource }],
       job,
@@ -115,7 +120,7 @@ export function tryRule(
     );
     if (outcome.applied.length === 0) continue;
     const elsewhere = outcome.suggested ?? outcome.redirected;
-    const otherPrices = elsewhere && prices[elsewhere];
+    const otherPrices = elsewhere && findPrices(elsewhere, row.at, report.groups);
     const savings = otherPrices
       ? [savingOf(at.priced(job.ticket), pricedBy(otherPrices)(job.ticket), row.impressions)]
       : Object.values(computeRuleSavings(outcome, job.ticket, at.priced));
@@ -136,6 +141,20 @@ export function tryRule(
     fact === "source" ? lacksSource : unrecorded[fact].some((name) => name in tried.when),
   );
   return { looked: examined, touched, saved, jobs, unknown };
+}
+
+/** Finds prices as `pricesAtMachine` does, from what the ledger's thread knows of the state. */
+function createPriceFinder({ prices, free }: TrialQuery) {
+  const rowsByGroups = new Map<string, ReturnType<typeof selectRightRows>>();
+  return (name: PrinterName, at: number, groups: readonly string[]): UserPrices | undefined => {
+    const own = prices[name] && pricesFor(prices[name], at, groups);
+    if (!own || !free) return own;
+    const rows = rowsByGroups.get(groups.join("\n")) ?? selectRightRows(free.rights, groups);
+    rowsByGroups.set(groups.join("\n"), rows);
+    return judgeByRows(rows, "free", { name, groups: free.groups[name] ?? [] }).allowed
+      ? waivePrices(own)
+      : own;
+  };
 }
 
 /** Rebuilds a job from its ledger row, with each printed side as a page. */
@@ -164,8 +183,7 @@ function toRuledJob(
  * Prices a rebuilt job. It is a single copy, and so may fit on fewer sheets than the real copies, each of which
  * began a new one. The row's own sheets therefore count, unless a rule has changed the sides.
  */
-function quoteRow({ at, sheets }: JobRow, job: RuledJob, ticket: Ticket, profile: PriceProfile): Quote {
-  const prices = pricesFor(profile, at, job.groups);
+function quoteRow({ sheets }: JobRow, job: RuledJob, ticket: Ticket, prices: UserPrices): Quote {
   return ticket.sides === job.ticket.sides
     ? quotePrintedPart(job.facts, ticket, prices, {
         sides: tallyOfCopy(job.facts, ticket),

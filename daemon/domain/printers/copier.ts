@@ -1,6 +1,7 @@
 // Copiers beside terminals: how their pages are counted, and which functions a card unlocks.
 
 import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "../ids.ts";
+import type { UserPrices } from "../jobs/charges/price.ts";
 import type { SizeClass } from "../jobs/paper/paper-size.ts";
 import type { OfferRoom } from "../limits/offer.ts";
 import type { SharedPurse } from "../limits/purse.ts";
@@ -204,20 +205,17 @@ export function pagesHeldBack(copier: Pick<Copier, "trial">, isVisitor = false):
 export const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
 export type CopierFunction = (typeof copierFunctions)[number];
 
-export interface CopierPrices {
-  /** Price of a side or a page of A4. */
-  readonly prices: Readonly<Record<CopierFunction, Money>>;
-  /** Price of a copied side on other paper sizes. Absent if the copier does not report sizes. */
-  readonly sizePrices?: Readonly<Partial<Record<SizeClass, { readonly mono: Money; readonly color: Money }>>>;
-}
-
 /** What a user may do at a copier: functions, the prices of the present run, and remaining credit and quotas. */
-export interface CopierTerms extends CopierPrices {
+export interface CopierTerms {
   readonly functions: readonly CopierFunction[];
+  /** The prices at which the present run would be booked. */
+  readonly profiles: Readonly<Record<CopierFunction, UserPrices>>;
+  /** Price of a single side or page of A4. */
+  readonly prices: Readonly<Record<CopierFunction, Money>>;
   /** Set if a print rule refuses the next copy in black. */
   readonly refusal?: Refusal;
   /** The prices of the whole run after its next copies of a kind, where a rule changes them then. */
-  readonly nextPrices?: Readonly<Partial<Record<CopierFunction, CopierPrices>>>;
+  readonly nextProfiles?: Readonly<Partial<Record<CopierFunction, UserPrices>>>;
   /** Remaining credit; unlimited if absent, as are the quotas below. */
   readonly credit?: Money;
   /** What a payment has to cover before it becomes credit. */

@@ -2,6 +2,7 @@
 // the user has made but not yet been charged for are deducted first. Pure.
 
 import { defined } from "#domain/defined.ts";
+import { quoteCopies } from "#domain/jobs/charges/price.ts";
 import type { Tally } from "#domain/jobs/document.ts";
 import type { OfferRoom } from "#domain/limits/offer.ts";
 import { chooseOfferedSides, toCopySequence } from "#domain/limits/offered-pages.ts";
@@ -25,7 +26,7 @@ export function listAffordableFunctions(
   const unlimited = Number.POSITIVE_INFINITY;
   return terms.functions.filter((each) => {
     const isOnPaper = each === "copy" || each === "copy-color";
-    const then = { ...terms, ...terms.nextPrices?.[each] };
+    const then = toNextTerms(terms, each);
     const { pages, color, amount } = sumQuotaUse(unbooked, then);
     const batch = toNextBatch(each, overrunSheets, then);
     if (fullPriceOf(batch) > Math.max(0, (terms.amount ?? unlimited) - amount)) return false;
@@ -45,12 +46,18 @@ export function computeShortfall(
   each: CopierFunction,
 ): number {
   const { credit = Number.POSITIVE_INFINITY, owed = 0, sitePaysRunOn } = terms;
-  const then = { ...terms, ...terms.nextPrices?.[each] };
+  const then = toNextTerms(terms, each);
   const batch = toNextBatch(each, sitePaysRunOn ? 0 : overrunSheets, then);
   const { cost } = spend(priceUnbookedPages(unbooked, then), batch);
   return cost > Math.max(credit, priceUnbookedPages(unbooked, terms).cost) ? cost - credit + owed : 0;
 }
 
+function toNextTerms(terms: CopierTerms, each: CopierFunction): CopierTerms {
+  const next = terms.nextProfiles?.[each];
+  return next ? { ...terms, profiles: { ...terms.profiles, copy: next, "copy-color": next } } : terms;
+}
+
+/** The next pages are priced as a run of their own, since the present one may be booked before they come. */
 function toNextBatch(each: CopierFunction, overrunSheets: number, terms: CopierTerms): Batch {
   const service = each === "copy-color" ? "copy" : each;
   const count = service === "copy" ? overrunSheets + 1 : 1;
@@ -118,15 +125,9 @@ interface Batch {
   readonly priceOf: (sides: Tally) => Money;
 }
 
-function toBatch(service: CopierService, sides: Tally, { prices, sizePrices }: CopierTerms): Batch {
-  const a4 = { mono: prices[service], color: prices["copy-color"] };
-  const priceOfSide = ({ size, color }: Tally[number]): Money =>
-    ((service === "copy" && sizePrices?.[size]) || a4)[color ? "color" : "mono"];
-  return {
-    service,
-    sides,
-    priceOf: (some) => money(sumBy(some, (each) => each.count * priceOfSide(each))),
-  };
+function toBatch(service: CopierService, sides: Tally, { profiles }: CopierTerms): Batch {
+  const profile = profiles[sides.some(({ color }) => color) ? "copy-color" : service];
+  return { service, sides, priceOf: (some) => quoteCopies(service, some, profile).total };
 }
 
 interface Spending {

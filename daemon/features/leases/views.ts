@@ -4,7 +4,7 @@ import { hash } from "node:crypto";
 import type { Core } from "#core.ts";
 import { dateAt, daysBetween } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { priceOneCopy, pricePlainPages, pricesFor } from "#domain/jobs/charges/price.ts";
 import { sumBy } from "#domain/sum.ts";
 import { hourMs } from "#domain/time-units.ts";
 import { completeView } from "#http/complete-view.ts";
@@ -67,9 +67,10 @@ export async function buildLeaseView(
 function findPagePrices({ accounting, clock }: Core, { device }: LeaseOfDevice): LeaseView["prices"] {
   const profile = device && accounting.query({ name: "price", price: device.price });
   if (!profile) return undefined;
-  const prices = pricesAt(profile, clock.now());
-  const { mono, color, sheet = 0 } = { ...prices, ...(device.copier && prices.copier) };
-  return { black: mono + sheet, color: color + sheet };
+  const prices = pricesFor(profile, clock.now());
+  return device.copier
+    ? { black: priceOneCopy("copy", false, prices), color: priceOneCopy("copy", true, prices) }
+    : { black: pricePlainPages(prices, 1, 0), color: pricePlainPages(prices, 0, 1) };
 }
 
 const describeEnd = ({ clock, zone }: Core, { lease, device }: LeaseOfDevice): LeaseEnd => ({

@@ -3,7 +3,7 @@
 
 import type { Core } from "#core.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
-import { pricesFor, quoteDocument } from "#domain/jobs/charges/price.ts";
+import { quoteDocument } from "#domain/jobs/charges/price.ts";
 import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
@@ -109,13 +109,9 @@ async function computeSaving(
   });
   if (isRefusal(changed)) return undefined;
   const otherQuote = accounting.query({ name: "quote", job: sent.id, printer: other.name });
-  const profile = accounting.query({ name: "price", price: desk.price });
-  if (isRefusal(otherQuote) || !profile) return undefined;
-  const groups = accounting.query({ name: "groups-of", member: user });
-  return money(
-    quoteDocument(document.facts, ticket, pricesFor(profile, clock.now(), groups)).total -
-      listPriceOf(otherQuote),
-  );
+  if (isRefusal(otherQuote)) return undefined;
+  const prices = accounting.query({ name: "prices-at", printer: desk, payer: user });
+  return money(quoteDocument(document.facts, ticket, prices).total - listPriceOf(otherQuote));
 }
 
 async function waitForAnalysis(

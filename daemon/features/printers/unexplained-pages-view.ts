@@ -2,7 +2,7 @@
 // box, and prints from a USB stick.
 
 import type { Core } from "#core.ts";
-import { pricesAt } from "#domain/jobs/charges/price.ts";
+import { noPrices, pricePlainPages, pricesFor } from "#domain/jobs/charges/price.ts";
 import { money } from "#domain/money/money.ts";
 import { maxCounterLagMs } from "#domain/printers/lifetime-counter.ts";
 import { deviceOf, type Printer } from "#domain/printers/printing.ts";
@@ -44,12 +44,14 @@ export async function findUnexplainedPages(
     days: days.map(({ from }) => from),
     box: context.box,
   });
-  const profile = context.accounting.query({ name: "price", price: printer.price });
+  const profile =
+    context.accounting.query({ name: "price", price: printer.price }) ?? noPrices(printer.price);
   return days
     .flatMap(({ day, from }, i) => {
-      const { pages = 0, color: inColor = 0 } = countsByDay[i] ?? {};
-      const { mono = 0, color = 0 } = profile ? pricesAt(profile, from) : {};
-      return pages > 0 ? { day, pages, amount: money((pages - inColor) * mono + inColor * color) } : [];
+      const { pages = 0, color = 0 } = countsByDay[i] ?? {};
+      // A counter does not say how many sheets these sides took.
+      const amount = pricePlainPages(pricesFor(profile, from), pages - color, color, 0);
+      return pages > 0 ? { day, pages, amount } : [];
     })
     .toReversed();
 }

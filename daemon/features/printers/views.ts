@@ -2,9 +2,8 @@
 
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
-import { type PriceProfile, type Prices, pricesAt } from "#domain/jobs/charges/price.ts";
+import { neutralPrices, type PriceProfile, pricesAt } from "#domain/jobs/charges/price.ts";
 import { listOfferedValues, optionNames } from "#domain/jobs/options/option-choices.ts";
-import { zero } from "#domain/money/money.ts";
 import { countTestSheets, listOpenQuestions } from "#domain/printers/calibration-record.ts";
 import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
@@ -115,23 +114,12 @@ export function buildPriceView(core: Core, profile: PriceProfile): PriceView {
   return completeView({
     name,
     version,
-    ...toPriceFields(prices),
-    next: next && next.from > now ? { day: dayAt(next.from, zone), ...toPriceFields(next) } : undefined,
+    ...neutralPrices,
+    ...prices,
+    next: next && next.from > now ? { day: dayAt(next.from, zone), ...neutralPrices, ...next } : undefined,
     ...markIfShared(core, { kind: "price", name }),
   });
 }
-
-const toPriceFields = (prices: Prices) => ({
-  duplex: 1000,
-  sheet: zero,
-  finishing: zero,
-  finishes: {},
-  paperTypes: {},
-  copier: {},
-  groups: {},
-  vat: 0,
-  ...prices,
-});
 
 export function buildQueueView(core: Core, queue: Queue, { ipp, ipps }: Addresses): QueueView {
   const { driver, raw, printers } = queue;

@@ -2,6 +2,7 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import { noPrices } from "#domain/jobs/charges/price.ts";
+import { hasTick } from "#domain/limits/access-right.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
 import { findNameByLogin } from "#http/person-names.ts";
 import type { HandlerAnswer } from "#http/route.ts";
@@ -26,8 +27,13 @@ export async function tryRule(core: Core, rule: Rule, language: Language): Promi
   );
   const zones = printers.map(({ name, site = "" }) => [name, sites.get(site)?.zone ?? zone] as const);
   const oneSided = printers.flatMap(({ name, capabilities }) => (capabilities?.duplex === false ? name : []));
+  const rights = accounting.query({ name: "rights" });
+  const groups = Object.fromEntries(printers.map(({ name, groups = [] }) => [name, groups]));
+  const free = Object.values(rights).some((row) => hasTick(row, "free", true)) && {
+    free: { rights, groups },
+  };
   const trial = await books.ruleTrial(
-    { rule, zone, oneSided, zones: Object.fromEntries(zones), prices: Object.fromEntries(prices) },
+    { rule, zone, oneSided, zones: Object.fromEntries(zones), prices: Object.fromEntries(prices), ...free },
     clock.now() - trialPeriodMs,
   );
   const jobs = trial.jobs.map(({ number, title, at, login }) => ({

@@ -1,7 +1,9 @@
 // Schema of one line in the breakdown of a charge, as users and administrators see it.
 import { z } from "zod";
+import type { PriceLine } from "#domain/jobs/charges/price.ts";
 import { largeFormatMeasures } from "#domain/jobs/charges/size-price.ts";
 import { finishKinds } from "#domain/jobs/options/finishings.ts";
+import type { ShapeOf } from "./shape-of.ts";
 import { moneyOut } from "./shapes.ts";
 
 export const priceLine = z
@@ -56,7 +58,7 @@ export const priceLine = z
       .exactOptional()
       .describe("If present, the line takes off the value of this many pages that a quota offers."),
     amount: moneyOut,
-  })
+  } satisfies ShapeOf<PriceLine>)
   .describe(
     "One line in the price breakdown of a charge. There is a line for each kind of page, and further lines for paper, finishing and group prices.",
   )

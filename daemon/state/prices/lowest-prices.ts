@@ -1,6 +1,6 @@
 // Finds the lowest price of a black A4 page at the printers where the members of some groups may print.
 
-import { type PriceProfile, pricesFor, sidePrices } from "#domain/jobs/charges/price.ts";
+import { type PriceProfile, pricePlainPages, pricesFor } from "#domain/jobs/charges/price.ts";
 import { hasTick, judgeRight } from "#domain/limits/access-right.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import { foldForSearch } from "#domain/search-text.ts";
@@ -49,8 +49,7 @@ export class LowestPrices {
         );
       if (!allowsSomewhere("print")) continue;
       if (mayBeFree && allowsSomewhere("free", "print")) return 0;
-      const { mono, sheet } = sidePrices(pricesFor(profile, this.#state.at, groups));
-      lowest = Math.min(lowest, mono + sheet);
+      lowest = Math.min(lowest, pricePlainPages(pricesFor(profile, this.#state.at, groups), 1, 0));
     }
     return lowest;
   }

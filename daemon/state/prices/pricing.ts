@@ -3,7 +3,14 @@
 
 import { defined } from "#domain/defined.ts";
 import { type PriceName, type QueueName, uuidTimeOf } from "#domain/ids.ts";
-import { noPrices, pricesFor, type Quote, type UserPrices } from "#domain/jobs/charges/price.ts";
+import {
+  applyFactor,
+  noPrices,
+  pricesFor,
+  type Quote,
+  type UserPrices,
+  waivePrices,
+} from "#domain/jobs/charges/price.ts";
 import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { SideSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
@@ -126,7 +133,7 @@ export function pricesAtMachine(
   const profile = view.get(keys.price(name)) ?? noPrices(name);
   const prices = { ...pricesFor(profile, view.at, groups), ...coinOfVisitor(view, payer) };
   const isFree = payer && judgeStoredRight(view, groups, "free", machine).allowed;
-  return isFree ? { ...prices, group: { name: "free", permille: 0 } } : prices;
+  return isFree ? waivePrices(prices) : prices;
 }
 
 /** A visitor's prices are whole coins. A visit that began before older data was raised keeps those it was shown. */
@@ -144,11 +151,7 @@ export function applyRulePriceFactor(
 ): UserPrices {
   if (permille === undefined) return prices;
   const rule = applied.findLast(({ action }) => action.do === "price");
-  const name = rule?.title ?? rule?.id ?? "";
-  return {
-    ...prices,
-    group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) },
-  };
+  return applyFactor(prices, rule?.title ?? rule?.id ?? "", permille);
 }
 
 /** Returns a person's prices at the first printer of a queue, or else the list prices. */

@@ -1,7 +1,5 @@
 // Finds how many black A4 pages a person could pay for, by pricing and holding them on a scratch view.
-import { type AccountId, type PriceName, userAccount } from "#domain/ids.ts";
-import { quoteCopies } from "#domain/jobs/charges/price.ts";
-import type { Tally } from "#domain/jobs/document.ts";
+import { type AccountId, userAccount } from "#domain/ids.ts";
 import { toCopySequence } from "#domain/limits/offered-pages.ts";
 import { isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
 import { fundsOf, spendableCredit } from "#domain/money/account.ts";
@@ -37,6 +35,7 @@ export interface PayablePages {
 
 interface PageSearch {
   readonly user: User;
+  /** What a print of one page costs. Each page counts as such a print. */
   readonly price: number;
   /** The likely answer. If it is right, two trials prove it. */
   readonly guess: number;
@@ -125,7 +124,6 @@ function findPayablePages(state: TrialState, search: PageSearch): PayablePages {
   return none;
 }
 
-const blackSides = (count: number): Tally => [{ color: false, size: "a4", count }];
 /** A person's credit, their own quota, or their share of a budget. */
 const isPersonal = (account: string): boolean => /^(quota\.)?user\.|@/.test(account);
 
@@ -137,13 +135,20 @@ function tryPages(
   count: number,
 ): readonly SharedUse[] | undefined {
   const view = new View((key) => ({ value: state.get(key as Key), revision: 0 }), toTrialStamp(state));
-  const prices = { name: "" as PriceName, mono: money(price), color: money(price), sizes: {} };
   const quoted = pricePages(view, {
     payer: user,
     named: { purse },
-    listed: quoteCopies("copy", blackSides(count), prices),
+    listed: {
+      lines: [],
+      total: money(price * count),
+      impressions: count,
+      impressionsColor: 0,
+      sheets: count,
+    },
     listSides: () => ({
-      ...toCopySequence("copy", blackSides(1), ([sides]) => money(price * (sides?.count ?? 0))),
+      ...toCopySequence("copy", [{ color: false, size: "a4", count: 1 }], ([sides]) =>
+        money(price * (sides?.count ?? 0)),
+      ),
       count,
     }),
     shortfall: "refuse",

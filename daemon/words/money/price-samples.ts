@@ -5,6 +5,7 @@ import { type Ink, type PricedSize, ratesOf, type Tariff } from "#domain/jobs/ch
 import { packCounts, plainTicket } from "#domain/jobs/document.ts";
 import { applyPermille } from "#domain/money/money.ts";
 
+export { forEachAmount, type PriceAmount, priceAmounts } from "#domain/jobs/charges/price.ts";
 export {
   type Ink,
   inks,
@@ -14,7 +15,7 @@ export {
 } from "#domain/jobs/charges/size-price.ts";
 
 /** Prices as the API has them, with plain numbers. */
-export interface PlainPrices extends Record<"mono" | "color" | "duplex" | "sheet", number> {
+export interface PlainPrices extends Record<Ink, number> {
   readonly sizes: UserPrices["sizes"];
   readonly tariff?: Tariff<number>;
   readonly group?: NonNullable<UserPrices["group"]>;

@@ -16,33 +16,23 @@ const formatFactor = (language: Language, permille: number): string[] =>
   permille === 1000 ? [] : [formatCount(language, permille / 1000)];
 
 function describeLine({ say, money, language }: Words, line: PriceLineView): string {
-  const {
-    color,
-    size,
-    impressions,
-    unitPrice,
-    permille,
-    duplex = 1000,
-    sheets,
-    paperType,
-    finished,
-    finish,
-    group,
-  } = line;
-  const amount = money(line.amount);
+  const { color, size, millimetres, by, impressions, unitPrice, permille, duplex = 1000, ...subject } = line;
+  const { sheets, paperType, finished, finish, group, offered, amount: sum, ...undescribed } = subject;
+  undescribed satisfies Record<string, never>;
+  const amount = money(sum);
   const price = [
     money(unitPrice),
-    ...(line.by
-      ? [`${formatCount(language, permille / 1000)} ${unitSymbols[line.by]}`]
+    ...(by
+      ? [`${formatCount(language, permille / 1000)} ${unitSymbols[by]}`]
       : formatFactor(language, permille)),
     ...formatFactor(language, duplex),
   ].join(" × ");
-  if (line.offered !== undefined) return say("portal.line.offered", { n: line.offered, amount });
+  if (offered !== undefined) return say("portal.line.offered", { n: offered, amount });
   if (group !== undefined)
     return say(`portal.line.${ruleId.test(group) ? "rule" : "group"}`, {
       group,
       price,
-      total: money(unitPrice + line.amount),
+      total: money(unitPrice + sum),
       amount,
     });
   if (paperType !== undefined)
@@ -65,7 +55,7 @@ function describeLine({ say, money, language }: Words, line: PriceLineView): str
     pages: say(color ? "portal.use.color" : "portal.use.black", { n: impressions }),
     size:
       findPaperName(size) ??
-      line.millimetres
+      millimetres
         ?.map((side) => formatCount(language, side / 10))
         .join(" × ")
         .concat(" cm") ??
@@ -85,11 +75,7 @@ export function PriceLines({ lines, refunded }: Props) {
   return (
     <>
       {lines.map((line) => (
-        <Text
-          key={`${line.color} ${line.size} ${line.millimetres} ${line.sheets} ${line.paperType} ${line.finished} ${line.finish} ${line.group} ${line.offered}`}
-          size="sm"
-          className="figures"
-        >
+        <Text key={JSON.stringify(line)} size="sm" className="figures">
           {describeLine(words, line)}
         </Text>
       ))}

@@ -39,16 +39,9 @@ export function computeLateSettlement(reservation: Reservation, whole: Settlemen
 
 const quantities = ["impressions", "sheets", "finished", "offered", "amount"] as const;
 
+/** What a line charges for, whatever its figures. */
 const subjectOf = (line: PriceLine): string =>
-  [
-    line.color,
-    line.size,
-    line.millimetres,
-    line.paperType,
-    line.finish,
-    line.group,
-    quantities.map((name) => name in line),
-  ].join();
+  JSON.stringify(line, (name, value) => ([...quantities, "unitPrice"].includes(name) ? 0 : value));
 
 function subtractLine(line: PriceLine, earlierLines: readonly PriceLine[]): readonly PriceLine[] {
   const earlier = earlierLines.find((each) => subjectOf(each) === subjectOf(line));

@@ -1,5 +1,5 @@
-// Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
-// explained. Each line is rounded once, half up.
+// The one place that turns a price profile into a price: `buildQuote`, which every other function here calls. A
+// price consists of separate lines, as on an invoice, so that each can be explained. Each is rounded once, half up.
 import type { LocalRecord } from "#domain/access/role-permissions.ts";
 import { defined } from "#domain/defined.ts";
 import type { PriceName, PrinterName } from "#domain/ids.ts";
@@ -35,6 +35,7 @@ import type { SizeChange } from "../paper/size-change.ts";
 import type { Watermark } from "../watermark.ts";
 import {
   costOfRate,
+  type Ink,
   type LargeFormatPrices,
   type PricedSize,
   priceSide,
@@ -44,11 +45,19 @@ import {
   type Tariff,
 } from "./size-price.ts";
 
-export interface Prices extends SizePrices {
-  /** Price per sheet of paper, of any size. Defaults to 0. */
-  readonly sheet?: Money;
-  /** Price per stapled or punched copy, unless `finishes` has its own price for that. Defaults to 0. */
-  readonly finishing?: Money;
+/** The amounts of a profile that are 0 unless set. The audit log, `quoin price` and the console follow this list. */
+export const priceAmounts = [
+  // Price per sheet of paper, of any size.
+  "sheet",
+  // Price per stapled or punched copy, unless `finishes` has its own price for that.
+  "finishing",
+] as const;
+export type PriceAmount = (typeof priceAmounts)[number];
+
+export const forEachAmount = <Value>(toValue: (name: PriceAmount) => Value): Record<PriceAmount, Value> =>
+  Object.fromEntries(priceAmounts.map((name) => [name, toValue(name)])) as Record<PriceAmount, Value>;
+
+export interface Prices extends SizePrices, Readonly<Partial<Record<PriceAmount, Money>>> {
   /** Price per copy for each kind of finish, such as `{ fold: 200 }`. */
   readonly finishes?: Readonly<Partial<Record<FinishKind, Money>>>;
   /** Surcharge per sheet by paper type, on top of `sheet`, such as `{ cardstock: 1000 }`. */
@@ -67,6 +76,17 @@ export interface Prices extends SizePrices {
   readonly vat?: number;
 }
 
+/** What the fields of a profile mean while they are not set. */
+export const neutralPrices: Required<Omit<Prices, Ink | "sizes" | "tariff" | "largeFormat">> = {
+  duplex: 1000,
+  ...forEachAmount(() => zero),
+  finishes: {},
+  paperTypes: {},
+  copier: {},
+  groups: {},
+  vat: 0,
+};
+
 /** Prices of a copied side of A4, and of a scanned or faxed page. */
 export interface CopierPrices {
   readonly mono?: Money;
@@ -79,8 +99,10 @@ export interface PriceProfile extends Prices, LocalRecord {
   readonly name: PriceName;
   readonly version?: number;
   /** A scheduled price change: the prices that replace the current ones at `from`, in ms since 1970. */
-  readonly next?: Prices & { readonly from: number };
+  readonly next?: ScheduledPrices;
 }
+
+type ScheduledPrices = Prices & { readonly from: number };
 
 /**
  * A change to a price profile. Omitted fields stay; only a new profile needs both `mono` and `color`. `from`
@@ -113,39 +135,31 @@ export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<P
  * later date. A scheduled price that was the same as in `previous` takes its value from `current`. The other
  * scheduled prices are kept.
  */
-export function rebaseScheduledPrices<P extends Prices>(
+export function rebaseScheduledPrices(
   previous: Prices,
   current: Prices,
-  scheduled: P,
-): Omit<P, "largeFormat" | "tariff"> & Prices {
-  const rebase = <T>(part: (prices: Prices) => T): T =>
-    part(scheduled) === part(previous) ? part(current) : part(scheduled);
+  scheduled: ScheduledPrices,
+): ScheduledPrices {
+  const isUnchanged = ([field]: [string, unknown]): boolean =>
+    spell(scheduled, field as keyof Prices) === spell(previous, field as keyof Prices);
   const { largeFormat: _, tariff: _tariff, ...others } = scheduled;
   return {
     ...others,
+    ...Object.fromEntries(Object.entries({ ...neutralPrices, ...current }).filter(isUnchanged)),
+    // Fields that hold several prices are carried over price by price.
     ...defined({
       largeFormat: rebaseLargeFormat(previous.largeFormat, current.largeFormat, scheduled.largeFormat),
     }),
     ...toTariffField(rebaseFactors(previous.tariff, current.tariff, scheduled.tariff)),
-    mono: rebase(({ mono }) => mono),
-    color: rebase(({ color }) => color),
-    duplex: rebase(({ duplex = 1000 }) => duplex),
-    sheet: rebase(({ sheet = zero }) => sheet),
-    finishing: rebase(({ finishing = zero }) => finishing),
-    vat: rebase(({ vat = 0 }) => vat),
     sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, { a3: 1000, a4: 1000, a5: 1000 }),
     groups: rebaseFactors(previous.groups, current.groups, scheduled.groups),
-    ...(current.finishes || scheduled.finishes
-      ? { finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes) }
-      : {}),
-    ...(current.paperTypes || scheduled.paperTypes
-      ? { paperTypes: rebaseFactors(previous.paperTypes, current.paperTypes, scheduled.paperTypes) }
-      : {}),
-    ...(JSON.stringify(scheduled.copier) === JSON.stringify(previous.copier)
-      ? { copier: current.copier ?? {} }
-      : {}),
+    finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes),
+    paperTypes: rebaseFactors(previous.paperTypes, current.paperTypes, scheduled.paperTypes),
   };
 }
+
+const spell = (prices: Prices, field: keyof Prices): string =>
+  JSON.stringify({ ...neutralPrices, ...prices }[field]);
 
 /** Leaves out the prices that are null, and the field itself if none is left. */
 export function toTariffField(tariff: Tariff<Money | null>): Pick<Prices, "tariff"> {
@@ -192,20 +206,14 @@ export function pricesFor(profile: PriceProfile, at: number, groups: readonly st
   return group ? { ...prices, group } : prices;
 }
 
-/** Price of a side of A4, and of its sheet. */
-export function sidePrices({
-  mono,
-  color,
-  sheet = zero,
-  group,
-}: UserPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
-  const permille = group?.permille ?? 1000;
-  return {
-    mono: applyPermille(mono, permille),
-    color: applyPermille(color, permille),
-    sheet: applyPermille(sheet, permille),
-  };
-}
+/** Multiplies the whole price, on top of a group's factor. The line of the price then bears this name. */
+export const applyFactor = (prices: UserPrices, name: string, permille: number): UserPrices => ({
+  ...prices,
+  group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) },
+});
+
+/** Returns the prices of somebody who has the right "free". */
+export const waivePrices = (prices: UserPrices): UserPrices => applyFactor(prices, "free", 0);
 
 export interface PriceLine extends SidePrice {
   readonly color: boolean;
@@ -307,8 +315,10 @@ export const quotePrintedPart = (
 ): Quote =>
   buildQuote(sides, paperOf(facts, ticket, sheets, finished), profile, isChargedAsDuplex(facts, ticket));
 
+type Service = "copy" | "scan" | "fax";
+
 /** Prices pages made at a copier. Paper is not charged separately, because copiers do not report sheets. */
-export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: UserPrices): Quote {
+export function quoteCopies(service: Service, sides: Tally, profile: UserPrices): Quote {
   const {
     copier = {},
     mono,
@@ -331,6 +341,34 @@ export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, prof
   );
   const copyPrices = { ...prices, ...own, tariff: Object.fromEntries(asPrints) };
   return buildQuote(sides, { sheets, finished: 0, finishes: [] }, copyPrices, false);
+}
+
+/** Prices a single A4 page at a copier. */
+export const priceOneCopy = (service: Service, color: boolean, profile: UserPrices): Money =>
+  quoteCopies(service, [{ color, size: "a4", count: 1 }], profile).total;
+
+/** Prices so many one-sided A4 pages as one print, by default with a sheet for each. */
+export function pricePlainPages(
+  prices: UserPrices,
+  black: number,
+  color: number,
+  sheets = black + color,
+): Money {
+  const sides: Tally = [
+    { color: false, size: "a4", count: black },
+    { color: true, size: "a4", count: color },
+  ];
+  return buildQuote(sides, { sheets, finished: 0, finishes: [] }, prices, false).total;
+}
+
+/** Price of a side of A4, and what its sheet adds. */
+export function sidePrices(prices: UserPrices): Record<Ink | "sheet", Money> {
+  const mono = pricePlainPages(prices, 1, 0, 0);
+  return {
+    mono,
+    color: pricePlainPages(prices, 0, 1, 0),
+    sheet: money(pricePlainPages(prices, 1, 0) - mono),
+  };
 }
 
 /** Whether two-sided prices apply. They do not for a single side, whatever the ticket says. */
@@ -451,6 +489,10 @@ function buildPaperLines(
   ];
 }
 
+/**
+ * Every rule of price is here. The sides may be a whole print, the part that came out, or a run of copies. So no
+ * sides must cost nothing, and more sides never less.
+ */
 function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides: boolean): Quote {
   const { group, coin = 1 } = profile;
   const sideLines = counts

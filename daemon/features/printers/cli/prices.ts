@@ -15,6 +15,7 @@ import {
 import { splitList } from "#cli/input.ts";
 import { formatSkippedInput } from "#cli/list-files.ts";
 import { defined } from "#domain/defined.ts";
+import { forEachAmount, priceAmounts } from "#domain/jobs/charges/price.ts";
 import { formatPercent, readPercent } from "#words/format.ts";
 import { localeOf } from "#words/languages.ts";
 import {
@@ -37,8 +38,7 @@ export const priceCommands = noun("price", [
       tariff: text("cli.option.tariff").parse(parseTariff),
       "large-format": text("cli.option.large-format").parse(parseLargeFormat),
       duplex: text("cli.option.duplex").parse(parseFactor),
-      sheet: amount("cli.option.sheet"),
-      finishing: amount("cli.option.finishing"),
+      ...forEachAmount((name) => amount(`cli.option.${name}`)),
       finishes: text("cli.option.finishes").parse((typed) => parseOptionPrices(typed, "fold=0.01")),
       "paper-types": text("cli.option.paper-types").parse((typed) =>
         parseOptionPrices(typed, "cardstock=0.10"),
@@ -117,7 +117,7 @@ function describePriceTerms(
   prices: Omit<PriceView, "name" | "version" | "next">,
 ): string[] {
   const { say, money, language } = context;
-  const { duplex, sheet, finishing, vat } = prices;
+  const { duplex, vat } = prices;
   const listPrices = (kind: "finishes" | "paper-types" | "copier", byName: object = {}): Lines => {
     const named = Object.entries(byName).map(([name, price]) => `${name} ${money(price)}`);
     return named.length > 0 && say(`cli.price-set.${kind}`, { prices: named.join(", ") });
@@ -130,8 +130,9 @@ function describePriceTerms(
     prices.largeFormat &&
       say("cli.price-set.large-format", { prices: formatLargeFormat(context, prices.largeFormat) }),
     duplex !== 1000 && say("cli.price-set.duplex", { times: formatFactor(context, duplex) }),
-    sheet !== 0 && say("cli.price-set.sheet", { sheet: money(sheet) }),
-    finishing !== 0 && say("cli.price-set.finishing", { finishing: money(finishing) }),
+    priceAmounts.map(
+      (name) => prices[name] !== 0 && say(`cli.price-set.${name}`, { amount: money(prices[name]) }),
+    ),
     listPrices("finishes", prices.finishes),
     listPrices("paper-types", prices.paperTypes),
     listPrices("copier", prices.copier),

@@ -2,15 +2,17 @@
 import { defined } from "#domain/defined.ts";
 import { isName, type PriceName, type PrinterName } from "#domain/ids.ts";
 import {
+  neutralPrices,
   type PriceChange,
   type PriceProfile,
   type Prices,
+  priceAmounts,
   pricesAt,
   rebaseScheduledPrices,
   toTariffField,
 } from "#domain/jobs/charges/price.ts";
+import { inks } from "#domain/jobs/charges/size-price.ts";
 import { plainPaper } from "#domain/jobs/options/print-options.ts";
-import { zero } from "#domain/money/money.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -62,7 +64,7 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
     color,
     sizes: Object.fromEntries(factors.filter(([, factor]) => factor !== null)),
   };
-  const problem = validatePrices(prices) ?? checkOptionPrices(prices) ?? checkSizePrices(prices);
+  const problem = validatePrices(prices);
   // A job whose paper type is `auto` names none, so this surcharge would never apply.
   if (change.paperTypes?.["auto"] !== undefined) return badInput("paperType", "plain-paper");
   if (problem) return problem;
@@ -82,23 +84,6 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   return profile;
 }
 
-function checkSizePrices({ tariff, largeFormat }: Prices): Refusal | undefined {
-  if (Math.min(largeFormat?.mono ?? 0, largeFormat?.color ?? 0, ...Object.values(tariff ?? {})) < 0)
-    return badInput("price", "too-small", { n: 0 });
-  return undefined;
-}
-
-const maxPricedPaperTypes = 64;
-
-function checkOptionPrices({ finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
-  const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
-  if (amounts.some((amount) => amount < 0)) return badInput("price", "too-small", { n: 0 });
-  if (Object.keys(paperTypes).length > maxPricedPaperTypes)
-    return badInput("paperType", "too-many", { n: maxPricedPaperTypes });
-  if (Object.hasOwn(paperTypes, plainPaper)) return badInput("paperType", "plain-paper");
-  return undefined;
-}
-
 function pricesOf<P extends Partial<PriceProfile>>(
   profile: P | undefined,
 ): Omit<P, "name" | "version" | "next" | "within"> {
@@ -106,25 +91,27 @@ function pricesOf<P extends Partial<PriceProfile>>(
   return prices;
 }
 
-function validatePrices({
-  mono,
-  color,
-  sheet = zero,
-  finishing = zero,
-  duplex = 1000,
-  sizes,
-  copier = {},
-  groups = {},
-  vat = 0,
-}: Prices): Refusal | undefined {
-  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return badInput("price", "too-small", { n: 0 });
-  if (Object.values(copier).some((price) => price < 0)) return badInput("price", "too-small", { n: 0 });
-  const isShare = (permille: number): boolean =>
-    Number.isSafeInteger(permille) && permille >= 0 && permille <= maxPermille;
+const maxPricedPaperTypes = 64;
+
+const isShare = (permille: number): boolean =>
+  Number.isSafeInteger(permille) && permille >= 0 && permille <= maxPermille;
+
+function validatePrices(typed: Prices): Refusal | undefined {
+  const prices = { ...neutralPrices, ...typed };
+  const { duplex, sizes, tariff = {}, largeFormat, finishes, paperTypes, copier, groups, vat } = prices;
+  const amounts = [
+    ...inks.flatMap((ink) => [prices[ink], largeFormat?.[ink] ?? 0]),
+    ...priceAmounts.map((name) => prices[name]),
+    ...[copier, finishes, paperTypes, tariff].flatMap((byName) => Object.values(byName)),
+  ];
+  if (amounts.some((amount) => amount < 0)) return badInput("price", "too-small", { n: 0 });
   if (!Object.values(groups).every(isShare)) return badInput("groups", "times");
   if (!isShare(vat) || vat > 1000) return badInput("vat", "percent");
-  const isPrice = (permille: number): boolean => isShare(permille) && permille > 0;
-  return [...Object.values(sizes), duplex].every(isPrice) ? undefined : badInput("size", "times");
+  const isFactor = (permille: number): boolean => isShare(permille) && permille > 0;
+  if (![...Object.values(sizes), duplex].every(isFactor)) return badInput("size", "times");
+  if (Object.keys(paperTypes).length > maxPricedPaperTypes)
+    return badInput("paperType", "too-many", { n: maxPricedPaperTypes });
+  return Object.hasOwn(paperTypes, plainPaper) ? badInput("paperType", "plain-paper") : undefined;
 }
 
 function removePrice(command: Command<"remove-price">, view: View): Done | Refusal {

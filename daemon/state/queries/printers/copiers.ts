@@ -3,8 +3,8 @@
 import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
 import { defined } from "#domain/defined.ts";
 import { type BoxId, type CopierName, type UserId, userAccount } from "#domain/ids.ts";
-import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
-import { addToTally, type SizeClass, type Tally } from "#domain/jobs/document.ts";
+import { priceOneCopy, quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
+import { addToTally, type Tally } from "#domain/jobs/document.ts";
 import type { Offer } from "#domain/limits/offer.ts";
 import { sumOfferedSlices } from "#domain/limits/offered-pages.ts";
 import { type Purse, toPurseField } from "#domain/limits/purse.ts";
@@ -17,11 +17,8 @@ import { isUserActive, type User } from "#domain/people/user.ts";
 import {
   type Copier,
   type CopierFunction,
-  type CopierPrices,
-  type CopierService,
   type CopierTerms,
   copierFunctions,
-  countedSizes,
 } from "#domain/printers/copier.ts";
 import { type CopyCheck, isCopierOpenAt, judgeCopies } from "#state/decide/printers/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters } from "#state/limits/offering-quotas.ts";
@@ -186,39 +183,29 @@ function priceRun(
   state: StateReader,
   run: Omit<CopyCheck, "own" | "at">,
   nextCopies: number,
-): Pick<CopierTerms, "prices" | "sizePrices" | "nextPrices"> {
+): Pick<CopierTerms, "profiles" | "prices" | "nextProfiles"> {
   const own = pricesAtMachine(state, run.user, machineOf(state, run.copier));
-  const judgeWith = (count: number, color: boolean): UserPrices => {
-    const sides = addToTally(run.sides, [{ color, size: "a4" }], count);
-    return judgeCopies(state, { ...run, own, at: state.at, sides }).prices;
-  };
-  const priceOne = (
-    profile: UserPrices,
-    color: boolean,
-    size: SizeClass = "a4",
-    service: CopierService = "copy",
-  ) => quoteCopies(service, [{ color, size, count: 1 }], profile).total;
-  const [scan, fax] = [priceOne(own, false, "a4", "scan"), priceOne(own, false, "a4", "fax")];
-  const listPrices = (black: UserPrices, colored = black): CopierPrices => {
-    const prices = { copy: priceOne(black, false), "copy-color": priceOne(colored, true), scan, fax };
-    if (run.copier.interface !== "counters") return { prices };
-    const bySize = countedSizes.map((size) => [
-      size,
-      { mono: priceOne(black, false, size), color: priceOne(colored, true, size) },
-    ]);
-    return { prices, sizePrices: Object.fromEntries(bySize) };
-  };
-  const black = judgeWith(run.sides.length > 0 ? 0 : 1, false);
-  const colored = run.sides.some(({ color }) => color) ? black : judgeWith(1, true);
-  const factorOf = ({ group }: UserPrices): number => group?.permille ?? 1000;
+  const extend = (count: number, color: boolean): Tally =>
+    addToTally(run.sides, [{ color, size: "a4" }], count);
+  const judge = (sides: Tally): UserPrices => judgeCopies(state, { ...run, own, at: state.at, sides }).prices;
+  const black = judge(extend(run.sides.length > 0 ? 0 : 1, false));
+  const colored = run.sides.some(({ color }) => color) ? black : judge(extend(1, true));
   const changes = (["copy", "copy-color"] as const).flatMap((each) => {
-    const [first, last] = [judgeWith(1, each !== "copy"), judgeWith(nextCopies, each !== "copy")];
-    const dearest = factorOf(last) > factorOf(first) ? last : first;
-    return factorOf(dearest) === factorOf(black) ? [] : [[each, listPrices(dearest)]];
+    const longest = extend(nextCopies, each !== "copy");
+    const priceAt = (profile: UserPrices): Money => quoteCopies("copy", longest, profile).total;
+    const [first, last] = [judge(extend(1, each !== "copy")), judge(longest)];
+    const dearest = priceAt(last) > priceAt(first) ? last : first;
+    return priceAt(dearest) === priceAt(black) ? [] : [[each, dearest]];
   });
   return {
-    ...listPrices(black, colored),
-    ...(changes.length > 0 ? { nextPrices: Object.fromEntries(changes) } : {}),
+    profiles: { copy: black, "copy-color": colored, scan: own, fax: own },
+    prices: {
+      copy: priceOneCopy("copy", false, black),
+      "copy-color": priceOneCopy("copy", true, colored),
+      scan: priceOneCopy("scan", false, own),
+      fax: priceOneCopy("fax", false, own),
+    },
+    nextProfiles: Object.fromEntries(changes),
   };
 }
 

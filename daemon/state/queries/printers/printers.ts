@@ -2,9 +2,11 @@
 
 import { mayChangePrinter, maySeePrinter } from "#domain/access/role-permissions.ts";
 import type { BoxId, PriceName, PrinterName, QueueName } from "#domain/ids.ts";
-import type { PriceProfile } from "#domain/jobs/charges/price.ts";
+import type { PriceProfile, UserPrices } from "#domain/jobs/charges/price.ts";
+import type { User } from "#domain/people/user.ts";
 import type { Printer, Queue } from "#domain/printers/printing.ts";
 import type { AlertDevice, OpenAlert } from "#domain/reports/alert.ts";
+import { pricesAtMachine } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { StateReader } from "#state/storage/reader.ts";
 import type { OperatorScope, QueryTable } from "../query-table.ts";
@@ -23,6 +25,7 @@ export interface PrinterQueries {
   "default-queue": { input: object; answer: Queue | undefined };
   price: { input: { price: PriceName }; answer: PriceProfile | undefined };
   prices: { input: object; answer: readonly PriceProfile[] };
+  "prices-at": { input: { printer: Printer; payer: User }; answer: UserPrices };
 }
 
 export const printerQueries: QueryTable<PrinterQueries> = {
@@ -59,6 +62,10 @@ export const printerQueries: QueryTable<PrinterQueries> = {
   },
   price: { answer: (state, query) => state.get(keys.price(query.price)), scope: "unscoped" },
   prices: { answer: (state) => [...state.scan("/q/price/")], scope: "unscoped" },
+  "prices-at": {
+    answer: (state, { payer, printer }) => pricesAtMachine(state, payer, printer),
+    scope: { whole: "Its printer and its payer are found with scoped queries." },
+  },
 };
 
 /** Every operator can see a printer that has no site, but only operators of all sites can change it. */

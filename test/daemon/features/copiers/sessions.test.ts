@@ -12,6 +12,7 @@ import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
 import type { Command } from "#state/commands.ts";
+import { toPricedTerms } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 
@@ -21,7 +22,7 @@ const people = ["amelie", "bruno", "chloe", "david"] as UserId[];
 const price = money(500);
 const terms: CopierTerms = {
   functions: ["copy", "copy-color", "scan", "fax"],
-  prices: { copy: price, "copy-color": price, scan: price, fax: price },
+  ...toPricedTerms({ copy: price, "copy-color": price, scan: price, fax: price }),
 };
 
 /** Returns a seeded random generator, so that every run is the same. */

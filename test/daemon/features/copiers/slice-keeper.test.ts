@@ -6,6 +6,7 @@ import { money, zero } from "#domain/money/money.ts";
 import type { PageBookingParts } from "#features/copiers/page-booking.ts";
 import { computeSlice, SliceKeeper } from "#features/copiers/slice-keeper.ts";
 import { keys } from "#state/storage/keys.ts";
+import { toPricedTerms } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { goodTrial, startCopierBox } from "./copier-fixture.ts";
 
@@ -14,7 +15,11 @@ const shortStepMs = 5;
 
 test("a slice covers five more sides while pages come out, and only what is copied in a pause", () => {
   const prices = { copy: money(500), "copy-color": money(2_000), scan: zero, fax: zero };
-  const terms = { functions: ["copy", "copy-color"], prices, credit: money(50_000) } as const;
+  const terms = {
+    functions: ["copy", "copy-color"],
+    ...toPricedTerms(prices),
+    credit: money(50_000),
+  } as const;
   const pages = [{ service: "copy", mono: 2, color: 0, at: 0 }] as const;
   const amountAt = (now: number) => computeSlice("ann" as UserId, terms, pages, now)?.amount;
   assert.deepEqual([amountAt(2_000), amountAt(20_000)], [11_000, 1_000]);

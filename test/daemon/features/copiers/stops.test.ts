@@ -15,6 +15,7 @@ import { systemClock } from "#runtime/clock.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
 import type { Command } from "#state/commands.ts";
+import { toPricedTerms } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { partial } from "#test/fakes/partial.ts";
 
@@ -22,7 +23,7 @@ const log = createLog({ level: "error" });
 const free = money(0);
 const terms: CopierTerms = {
   functions: ["copy"],
-  prices: { copy: free, "copy-color": free, scan: free, fax: free },
+  ...toPricedTerms({ copy: free, "copy-color": free, scan: free, fax: free }),
 };
 const amelie = "amelie" as UserId;
 const box = "box" as BoxId;

@@ -19,6 +19,7 @@ import {
   startFurnishedApi,
 } from "#test/daemon/http/api-fixture.ts";
 import { setQuota } from "#test/daemon/state/limits/counted-jobs.ts";
+import { toPricedTerms } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { operator as by } from "#test/daemon/state/school.ts";
 import { terminalName } from "#test/daemon/terminals/service-entries.ts";
 import { until } from "#test/runner/deadline.ts";
@@ -139,7 +140,7 @@ test("the user is given the reason why a copier stays locked", () => {
   const price = money(500);
   const terms: CopierTerms = {
     functions: ["copy", "scan"],
-    prices: { copy: price, "copy-color": price, scan: money(0), fax: price },
+    ...toPricedTerms({ copy: price, "copy-color": price, scan: money(0), fax: price }),
   };
   const find = (change: Partial<CopierTerms>) => findCopyObstacle({ ...terms, ...change }, []);
   assert.equal(find({ credit: price, pages: 1 }), undefined);

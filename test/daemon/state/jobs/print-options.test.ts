@@ -78,7 +78,10 @@ test("after a jam, printed card stock is charged, and folding only for complete 
 test("a changed finishing price also applies to scheduled future price lists that do not override it", () => {
   const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
   const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
-  assert.deepEqual(rebaseScheduledPrices(prices, now, coming).finishes, { punch: 20, fold: 400 });
+  assert.deepEqual(rebaseScheduledPrices(prices, now, { ...coming, from: 1 }).finishes, {
+    punch: 20,
+    fold: 400,
+  });
 });
 
 test("a job that names only a tray is printed and priced as the paper in it", () => {

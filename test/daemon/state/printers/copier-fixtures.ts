@@ -1,5 +1,7 @@
 // Commands for tests in which Amélie uses a copier that has the prices of the hall's printer.
-import type { CopierName, JobId } from "#domain/ids.ts";
+import type { CopierName, JobId, PriceName } from "#domain/ids.ts";
+import { noPrices } from "#domain/jobs/charges/price.ts";
+import type { CopierTerms } from "#domain/printers/copier.ts";
 import type { Command } from "#state/commands.ts";
 import { amelie, byBox, hall, operator } from "../school.ts";
 
@@ -30,3 +32,10 @@ export const makeCopies = (job: string, mono: number, color = 0): Command<"book-
   ],
   user: amelie,
 });
+
+/** Returns the terms of a copier at which each page costs this much. */
+export function toPricedTerms(prices: CopierTerms["prices"]): Pick<CopierTerms, "prices" | "profiles"> {
+  const { copy: mono, "copy-color": color, scan, fax } = prices;
+  const profile = { ...noPrices("copier" as PriceName), copier: { mono, color, scan, fax } };
+  return { prices, profiles: { copy: profile, "copy-color": profile, scan: profile, fax: profile } };
+}

@@ -4,64 +4,50 @@ import type { ConflictField } from "#admin/parts/conflict.tsx";
 import type { PriceView } from "#features/printers/routes/prices.ts";
 import type { Words } from "#shared/languages/words.tsx";
 import { formatPercent } from "#words/format.ts";
+import { forEachAmount } from "#words/money/price-samples.ts";
 import { formatLargeFormat, formatSizeFactors, formatTariff } from "#words/money/size-prices.ts";
 import { optionLabel, optionValueLabel } from "#words/printing/option-labels.ts";
 import { formatFactor } from "./price-factors.ts";
 
 export type PriceFacts = Omit<PriceView, "name" | "version" | "next">;
 
-const listPriceLines = (
-  { say, money, language }: Words,
-  {
-    mono,
-    color,
-    sizes: { a3 = 1000, a5 = 1000, ...moreSizes },
-    tariff,
-    largeFormat,
-    duplex,
-    sheet,
-    finishing,
-    finishes,
-    paperTypes,
-    copier,
-    groups,
-    vat,
-  }: PriceFacts,
-): [string, string][] => [
-  [say("admin.price.mono"), money(mono)],
-  [say("admin.price.color"), money(color)],
-  [say("admin.price.a3"), formatFactor(language, a3)],
-  [say("admin.price.a5"), formatFactor(language, a5)],
-  [say("admin.price.sizes"), formatSizeFactors(language, moreSizes)],
-  [say("admin.price.tariff"), formatTariff({ language, money }, tariff)],
-  [say("admin.price.large"), formatLargeFormat({ language, money }, largeFormat)],
-  [say("admin.price.duplex"), formatFactor(language, duplex)],
-  [say("admin.price.sheet"), money(sheet)],
-  [say("admin.price.finishing"), money(finishing)],
-  [
-    say("admin.price.finishes"),
-    Object.entries(finishes)
-      .map(([kind, price]) => `${optionLabel(language, kind)} ${money(price)}`)
-      .join(", "),
-  ],
-  [
-    say("admin.price.paper-types"),
-    Object.entries(paperTypes)
-      .map(([type, price]) => `${optionValueLabel(language, "paperType", type)} ${money(price)}`)
-      .join(", "),
-  ],
-  ...(["mono", "color", "scan", "fax"] as const).map((each): [string, string] => {
-    const price = copier[each];
-    return [say(`admin.price.copier.${each}`), price === undefined ? "" : money(price)];
-  }),
-  [
-    say("admin.price.groups"),
-    Object.entries(groups)
-      .map(([name, permille]) => `${name} × ${formatFactor(language, permille)}`)
-      .join(", "),
-  ],
-  [say("admin.price.vat"), `${formatPercent(language, vat)} %`],
-];
+type Line = [label: string, text: string];
+
+function listPriceLines({ say, money, language }: Words, prices: PriceFacts): Line[] {
+  const { a3 = 1000, a5 = 1000, ...moreSizes } = prices.sizes;
+  const join = (byName: Record<string, number>, describe: (name: string, value: number) => string): string =>
+    Object.entries(byName)
+      .map(([name, value]) => describe(name, value))
+      .join(", ");
+  const finishes = join(prices.finishes, (kind, price) => `${optionLabel(language, kind)} ${money(price)}`);
+  const papers = join(
+    prices.paperTypes,
+    (type, price) => `${optionValueLabel(language, "paperType", type)} ${money(price)}`,
+  );
+  const groups = join(prices.groups, (name, permille) => `${name} × ${formatFactor(language, permille)}`);
+  const lines: Record<Exclude<keyof PriceFacts, "shared">, Line[]> = {
+    mono: [[say("admin.price.mono"), money(prices.mono)]],
+    color: [[say("admin.price.color"), money(prices.color)]],
+    sizes: [
+      [say("admin.price.a3"), formatFactor(language, a3)],
+      [say("admin.price.a5"), formatFactor(language, a5)],
+      [say("admin.price.sizes"), formatSizeFactors(language, moreSizes)],
+    ],
+    tariff: [[say("admin.price.tariff"), formatTariff({ language, money }, prices.tariff)]],
+    largeFormat: [[say("admin.price.large"), formatLargeFormat({ language, money }, prices.largeFormat)]],
+    duplex: [[say("admin.price.duplex"), formatFactor(language, prices.duplex)]],
+    ...forEachAmount((name): Line[] => [[say(`admin.price.${name}`), money(prices[name])]]),
+    finishes: [[say("admin.price.finishes"), finishes]],
+    paperTypes: [[say("admin.price.paper-types"), papers]],
+    copier: (["mono", "color", "scan", "fax"] as const).map((each) => {
+      const price = prices.copier[each];
+      return [say(`admin.price.copier.${each}`), price === undefined ? "" : money(price)];
+    }),
+    groups: [[say("admin.price.groups"), groups]],
+    vat: [[say("admin.price.vat"), `${formatPercent(language, prices.vat)} %`]],
+  };
+  return Object.values(lines).flat();
+}
 
 /**
  * Pairs each price of one price profile with the same price of another, including the prices that are equal.

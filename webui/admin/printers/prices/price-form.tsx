@@ -20,7 +20,12 @@ import { useWords, useZone } from "#shared/languages/words.tsx";
 import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { nextMonday } from "#shared/time-zone.ts";
 import { defined } from "#words/defined.ts";
-import type { PlainPrices } from "#words/money/price-samples.ts";
+import {
+  forEachAmount,
+  type PlainPrices,
+  type PriceAmount,
+  priceAmounts,
+} from "#words/money/price-samples.ts";
 import { FactorInput } from "./factor-input.tsx";
 import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
 import { PriceExample } from "./price-example.tsx";
@@ -39,10 +44,7 @@ type SavedProps = Required<Pick<Props, "price" | "done">>;
 
 /** The form's values. A field is undefined until it holds a valid number. */
 interface Draft
-  extends Record<
-    "mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat",
-    number | undefined
-  > {
+  extends Record<"mono" | "color" | "a3" | "a5" | "duplex" | PriceAmount | "vat", number | undefined> {
   readonly moreSizes: SizeDraft;
   readonly tariff: NonNullable<PriceView["tariff"]>;
   readonly groups: readonly GroupFactor[];
@@ -59,8 +61,7 @@ const toDraft = (price: PriceView | undefined): Draft => ({
   moreSizes: toSizeDraft(price),
   tariff: price?.tariff ?? {},
   duplex: price?.duplex ?? 1000,
-  sheet: price?.sheet ?? 0,
-  finishing: price?.finishing ?? 0,
+  ...forEachAmount((name) => price?.[name] ?? 0),
   vat: price?.vat ?? 0,
   copier: price?.copier ?? {},
   finishes: price?.finishes ?? {},
@@ -68,54 +69,37 @@ const toDraft = (price: PriceView | undefined): Draft => ({
   groups: Object.entries(price?.groups ?? {}).map(([name, permille]) => ({ name, permille })),
 });
 
+const isFilledIn = <Values extends object>(
+  values: Values,
+): values is Values & { [Name in keyof Values]: NonNullable<Values[Name]> } =>
+  !Object.values(values).includes(undefined);
+
 /** Converts the draft to prices. Returns undefined if a value is missing or invalid. */
-function toPrices({
-  mono,
-  color,
-  a3,
-  a5,
-  moreSizes,
-  duplex,
-  sheet,
-  finishing,
-  groups,
-  vat,
-  ...others
-}: Draft): PriceFacts | undefined {
+function toPrices({ moreSizes, groups, ...typed }: Draft): PriceFacts | undefined {
   const sizePrices = toSizePrices(moreSizes);
-  if (
-    sizePrices === undefined ||
-    mono === undefined ||
-    color === undefined ||
-    a3 === undefined ||
-    a5 === undefined ||
-    duplex === undefined ||
-    sheet === undefined
-  )
-    return undefined;
   const shares = groups.flatMap(({ name, permille }) =>
     permille === undefined ? [] : [[name.trim(), permille] as const],
   );
-  if (finishing === undefined || vat === undefined || shares.length < groups.length) return undefined;
-  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return undefined;
+  if (!sizePrices || !isFilledIn(typed) || shares.length < groups.length) return undefined;
+  const { a3, a5, ...prices } = typed;
   return {
-    mono,
-    color,
+    ...prices,
     ...sizePrices,
     sizes: { ...sizePrices.sizes, a3, a5 },
-    duplex,
-    sheet,
-    finishing,
-    ...others,
     groups: Object.fromEntries(shares),
-    vat,
   };
 }
 
 /** The prices for examples, while some fields may be empty. */
-function toSamplePrices(draft: Draft): PlainPrices {
-  const { mono = 0, color = 0, a3 = 1000, a5 = 1000, duplex = 1000, sheet = 0, moreSizes, tariff } = draft;
-  return { mono, color, duplex, sheet, tariff, sizes: { ...defined(moreSizes.factors), a3, a5 } };
+function toSamplePrices({
+  mono = 0,
+  color = 0,
+  a3 = 1000,
+  a5 = 1000,
+  moreSizes,
+  ...typed
+}: Draft): PlainPrices {
+  return { ...defined(typed), mono, color, sizes: { ...defined(moreSizes.factors), a3, a5 } };
 }
 
 export function PriceForm({ price, name: initialName = "", done }: Props) {
@@ -190,7 +174,7 @@ function BasePriceFields({
   const { say } = useWords();
   // Capture the initial values once, because each field keeps its own text afterwards.
   const [first] = useState(draft);
-  const bindAmount = (name: "mono" | "color" | "sheet" | "finishing") => ({
+  const bindAmount = (name: "mono" | "color" | PriceAmount) => ({
     label: say(`admin.price.${name}`),
     first: first[name],
     onAmount: (amount: number | undefined) => put({ [name]: amount }),
@@ -212,10 +196,11 @@ function BasePriceFields({
           change={(times) => put({ [name]: times })}
         />
       ))}
-      <MoneyInput {...bindAmount("sheet")} description={say("admin.price.sheet.hint")} />
-      {canFinish && (
-        <MoneyInput {...bindAmount("finishing")} description={say("admin.price.finishing.hint")} />
-      )}
+      {priceAmounts
+        .filter((name) => name !== "finishing" || canFinish)
+        .map((name) => (
+          <MoneyInput key={name} {...bindAmount(name)} description={say(`admin.price.${name}.hint`)} />
+        ))}
     </>
   );
 }
