@@ -11,9 +11,9 @@ import {
   waivePrices,
 } from "../jobs/charges/price.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket, tallyOfCopy } from "../jobs/document.ts";
-import type { JobReport, JobRow } from "../money/ledger.ts";
+import { type JobReport, type JobRow, tallyReportedSides } from "../money/ledger.ts";
 import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
-import { judgeByRows, type Rights, selectRightRows } from "./access-right.ts";
+import { type GroupedPrinter, judgeByRows, type Rights, selectRightRows } from "./access-right.ts";
 import { toLocalTime } from "./opening-hours.ts";
 import {
   type Rule,
@@ -51,19 +51,20 @@ export function computeRuleSavings(
   return savings;
 }
 
-/** A rule to dry-run, with the time zone and prices to use. */
-export interface TrialQuery {
-  readonly rule: Rule;
+/** What a release reads of a printer. */
+export interface TrialPrinter extends GroupedPrinter {
+  readonly profile: PriceProfile;
   /** IANA time zone for the rule's hours. */
   readonly zone: string;
-  /** Replaces `zone` at the printers of a site that has its own. */
-  readonly zones?: Readonly<Partial<Record<PrinterName, string>>>;
-  /** The printers that cannot print two-sided, at which a release skips such a rule. */
-  readonly oneSided?: readonly PrinterName[];
-  /** Prices at each printer. */
-  readonly prices: Readonly<Partial<Record<PrinterName, PriceProfile>>>;
-  /** Present if somebody has the right "free": all rights, and the groups that each printer is in. */
-  readonly free?: { readonly rights: Rights; readonly groups: Readonly<Record<string, readonly string[]>> };
+  /** A release skips a rule that asks for two sides at a printer that has only one. */
+  readonly isOneSided?: boolean;
+}
+
+/** A rule to dry-run. It is tried in the ledger's thread, which cannot read the state. */
+export interface TrialQuery {
+  readonly rule: Rule;
+  readonly printers: readonly TrialPrinter[];
+  readonly rights: Rights;
   /** If present, only the prints of these people count. */
   readonly users?: readonly UserId[];
 }
@@ -88,9 +89,10 @@ export const unrecordedFacts = ["source", ...Object.keys(unrecorded)] as Unrecor
 const maxExamples = 20;
 
 /** Dry-runs a rule on past prints, at the current prices. Jobs without report data are skipped. */
-export function tryRule(query: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
-  const { off: _off, ...tried } = query.rule;
-  const { zone, zones, oneSided = [], users } = query;
+export function tryRule(
+  { rule: { off: _off, ...tried }, printers, rights, users }: TrialQuery,
+  rows: Iterable<JobRow>,
+): RuleTrial {
   const rule = { ...tried, when: { ...tried.when } };
   for (const name of Object.values(unrecorded).flat()) delete rule.when[name];
   const { sources, ...anySource } = rule.when;
@@ -100,29 +102,25 @@ export function tryRule(query: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
   let examined = 0;
   let touched = 0;
   const included = users && new Set<UserId | undefined>(users);
-  const findPrices = createPriceFinder(query);
+  const byName = new Map<PrinterName | undefined, TrialPrinter>(printers.map((each) => [each.name, each]));
+  const findPrices = createPriceFinder(rights);
   for (const row of rows) {
     if (included && !included.has(row.user)) continue;
-    const { printer, report } = row;
+    const { report } = row;
+    const printer = byName.get(row.printer);
     if (!printer || !report || row.impressions === 0 || (row.service ?? "print") !== "print") continue;
-    const own = findPrices(printer, row.at, report.groups);
-    if (!own) continue;
     examined++;
-    const job = toRuledJob(row, printer, report);
-    const pricedBy = (by: UserPrices) => (ticket: Ticket) => quoteRow(row, job, ticket, by);
-    const can = ({ sides }: Ticket): boolean => sides === job.ticket.sides || !oneSided.includes(printer);
-    const at = { priced: pricedBy(own), can };
-    const outcome = runRules(
-      [report.source ? rule : { ...rule, when: anySource }],
-      job,
-      toLocalTime(row.at, zones?.[printer] ?? zone),
-      at,
-    );
+    const job = toRuledJob(row, printer.name, report);
+    const pricedAt = (place: TrialPrinter) => (ticket: Ticket) =>
+      quoteRow(row, job, ticket, findPrices(place, row.at, job.groups));
+    const can = ({ sides }: Ticket): boolean => sides === job.ticket.sides || !printer.isOneSided;
+    const at = { priced: pricedAt(printer), can };
+    const rules = [report.source ? rule : { ...rule, when: anySource }];
+    const outcome = runRules(rules, job, toLocalTime(row.at, printer.zone), at);
     if (outcome.applied.length === 0) continue;
-    const elsewhere = outcome.suggested ?? outcome.redirected;
-    const otherPrices = elsewhere && findPrices(elsewhere, row.at, report.groups);
-    const savings = otherPrices
-      ? [savingOf(at.priced(job.ticket), pricedBy(otherPrices)(job.ticket), row.impressions)]
+    const elsewhere = byName.get(outcome.suggested ?? outcome.redirected);
+    const savings = elsewhere
+      ? [savingOf(at.priced(job.ticket), pricedAt(elsewhere)(job.ticket), row.impressions)]
       : Object.values(computeRuleSavings(outcome, job.ticket, at.priced));
     // A job does not count as affected if it is already black, or if printing it two-sided would save no sheet.
     if (rule.action.do === "black" && row.impressionsColor === 0) continue;
@@ -143,17 +141,15 @@ export function tryRule(query: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
   return { looked: examined, touched, saved, jobs, unknown };
 }
 
-/** Finds prices as `pricesAtMachine` does, from what the ledger's thread knows of the state. */
-function createPriceFinder({ prices, free }: TrialQuery) {
-  const rowsByGroups = new Map<string, ReturnType<typeof selectRightRows>>();
-  return (name: PrinterName, at: number, groups: readonly string[]): UserPrices | undefined => {
-    const own = prices[name] && pricesFor(prices[name], at, groups);
-    if (!own || !free) return own;
-    const rows = rowsByGroups.get(groups.join("\n")) ?? selectRightRows(free.rights, groups);
-    rowsByGroups.set(groups.join("\n"), rows);
-    return judgeByRows(rows, "free", { name, groups: free.groups[name] ?? [] }).allowed
-      ? waivePrices(own)
-      : own;
+/** Finds a person's prices as `pricesAtMachine` does, and looks up the rights of each set of groups once. */
+function createPriceFinder(rights: Rights) {
+  const known = new Map<string, ReturnType<typeof selectRightRows>>();
+  return (printer: TrialPrinter, at: number, groups: readonly string[]): UserPrices => {
+    const key = groups.join("\n");
+    const rows = known.get(key) ?? selectRightRows(rights, groups);
+    known.set(key, rows);
+    const prices = pricesFor(printer.profile, at, groups);
+    return judgeByRows(rows, "free", printer).allowed ? waivePrices(prices) : prices;
   };
 }
 
@@ -163,11 +159,7 @@ function toRuledJob(
   printer: PrinterName,
   { sides, twoSided, groups, department, format, source }: JobReport,
 ): RuledJob {
-  const counts = Object.entries(sides).flatMap(([size, [mono, color]]) => [
-    { size: size as keyof typeof sides, color: false, count: mono },
-    { size: size as keyof typeof sides, color: true, count: color },
-  ]);
-  const facts: PackedFacts = { pages: packCounts(counts), copiesInside: 1, engine: "" };
+  const facts: PackedFacts = { pages: packCounts(tallyReportedSides(sides)), copiesInside: 1, engine: "" };
   return {
     title: row.title,
     queue: row.queue,

@@ -17,7 +17,7 @@ import type {
 } from "../ids.ts";
 import type { Evidence } from "../jobs/charges/page-count-evidence.ts";
 import type { PriceLine } from "../jobs/charges/price.ts";
-import type { DocumentFormat, SizeClass } from "../jobs/document.ts";
+import type { DocumentFormat, SizeClass, Tally } from "../jobs/document.ts";
 import type { IdentityStrength, JobSource } from "../jobs/job.ts";
 import type { JobFieldValues } from "../jobs/job-field.ts";
 import type { SenderStep } from "../jobs/sender-steps.ts";
@@ -260,6 +260,11 @@ export interface JobReport {
   /** Money and paper saved, by cause; absent if there were no savings. */
   readonly saved?: Savings;
 }
+
+export const tallyReportedSides = (sides: JobReport["sides"]): Tally =>
+  Object.entries(sides).flatMap(([size, counts]) =>
+    counts.flatMap((count, nth) => (count > 0 ? { size: size as SizeClass, color: nth > 0, count } : [])),
+  );
 
 /** The job outcomes that users can search for. */
 export const jobEnds = ["printed", "partly-printed", "not-printed", "deleted", "expired"] as const;

@@ -268,7 +268,7 @@ export function pricePrintedSides(
   return first.quote.total < cheapest.quote.total ? first : cheapest;
 }
 
-export const computeQuotaUse = (
+const computeQuotaUse = (
   quotas: readonly QuotaHold[],
   use: QuotaUse,
   offered: QuotaUse,

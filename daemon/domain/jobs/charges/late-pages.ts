@@ -2,9 +2,9 @@
 // cancellation.
 
 import { defined } from "#domain/defined.ts";
-import { mapUse, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
+import { mapUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
 import { money } from "#domain/money/money.ts";
-import { computeQuotaUse, pricePrintedSides, type Settlement } from "./final-charge.ts";
+import { pricePrintedSides, type Settlement, splitAmongHolds } from "./final-charge.ts";
 import type { PriceLine } from "./price.ts";
 import type { Reservation } from "./reservation.ts";
 
@@ -24,12 +24,8 @@ export function computeLateSettlement(reservation: Reservation, whole: Settlemen
     ...paper,
     evidence: whole.evidence,
     lines: after.quote.lines.flatMap((line) => subtractLine(line, before.quote.lines)),
-    ...toOfferedField(offered),
-    charges: reservation.holds.map(({ account, amount }) => ({
-      account,
-      amount: money(Math.min(amount, total)),
-    })),
-    used: computeQuotaUse(reservation.quotas ?? [], use, offered),
+    used: [],
+    ...splitAmongHolds(reservation, use, offered),
     verified: whole.verified,
     ...defined({ review: whole.review }),
     none: false,

@@ -295,8 +295,8 @@ export function quoteDocument(document: PackedFacts, ticket: Ticket, profile: Us
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);
   const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
-  const paper = paperOf(facts, ticket, copies * sheetsOf(facts, ticket, sides), copies);
-  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
+  const sheets = copies * sheetsOf(facts, ticket, sides);
+  return quotePrintedPart(facts, ticket, profile, { sides: counts, sheets, finished: copies });
 }
 
 /** Some sides of a job, with their sheets and the number of copies that they make up in full. */
@@ -432,9 +432,12 @@ export function quoteCheapestImpressions(
   }
   // Charge finishing only for the copies that are certainly complete. In the worst case, each unprinted side
   // is missing from a different copy.
-  const whole = Math.max(0, countTimesOut(order, order.sidesInCopy - 1, all) - (all - k));
-  const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
-  return buildQuote(counts, paper, profile, isDuplex);
+  const finished = Math.max(0, countTimesOut(order, order.sidesInCopy - 1, all) - (all - k));
+  return quotePrintedPart(facts, ticket, profile, {
+    sides: counts,
+    sheets: sheetsOf(facts, ticket, k),
+    finished,
+  });
 }
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;

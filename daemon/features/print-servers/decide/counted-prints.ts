@@ -84,7 +84,7 @@ function recordPrint({ by }: CommandHeader, view: View, printer: Printer, print:
       printer: printer.name,
       impressions,
       impressionsColor: 0,
-      sheets: twoSided ? Math.ceil(impressions / 2) : impressions,
+      sheets: priced.sheets,
       charged: money(0),
       price: priced.total,
       verified: false,

@@ -66,6 +66,10 @@ const buildCopierPricesSchema = <T extends z.ZodType>(price: T) => {
   const each = price.exactOptional();
   return z.object({ mono: each, color: each, scan: each, fax: each } satisfies ShapeOf<CopierPrices>);
 };
+const buildAmountSchemas = <T extends z.ZodType>(price: T) => ({
+  sheet: price.describe("Price per sheet of paper."),
+  finishing: price.describe("Price per copy that is stapled, punched or both."),
+});
 const pricesOut = {
   mono: moneyOut,
   color: moneyOut,
@@ -73,8 +77,7 @@ const pricesOut = {
   tariff: buildTariffSchema(moneyOut).exactOptional(),
   largeFormat: largeFormatOut.exactOptional(),
   duplex: z.int().describe("Price of each side of a two-sided sheet, in permille of the one-sided price."),
-  sheet: moneyOut.describe("Price per sheet of paper."),
-  finishing: moneyOut.describe("Price per copy that is stapled, punched or both."),
+  ...buildAmountSchemas(moneyOut),
   finishes: finishPrices(moneyOut),
   paperTypes: paperTypePrices(moneyOut),
   copier: buildCopierPricesSchema(moneyOut).describe(
@@ -130,8 +133,7 @@ export const priceRoutes = defineRoutes("prices", {
         .max(1_000)
         .exactOptional()
         .describe("Price of each side of a two-sided sheet, in permille of the one-sided price."),
-      sheet: amount.exactOptional().describe("Price per sheet of paper."),
-      finishing: amount.exactOptional().describe("Price per copy that is stapled, punched or both."),
+      ...buildAmountSchemas(amount.exactOptional()),
       finishes: finishPrices(amount)
         .exactOptional()
         .describe(

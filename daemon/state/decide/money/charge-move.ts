@@ -11,7 +11,6 @@ import {
   type UserId,
 } from "#domain/ids.ts";
 import { type PriceLine, pricesAt } from "#domain/jobs/charges/price.ts";
-import type { SizeClass } from "#domain/jobs/paper/paper-size.ts";
 import { deductOffered, type OfferedSides } from "#domain/limits/offered-pages.ts";
 import {
   budgetOwnerOf,
@@ -23,7 +22,7 @@ import {
 import { type CountedUse, noUse, quotaUseOf, toOfferedField } from "#domain/limits/quota-usage.ts";
 import { type Account, availableCredit, checkSpendable } from "#domain/money/account.ts";
 import { ownPartOf } from "#domain/money/charge-funding.ts";
-import type { JobRow, MoneyRow } from "#domain/money/ledger.ts";
+import { type JobRow, type MoneyRow, tallyReportedSides } from "#domain/money/ledger.ts";
 import { type Money, zero } from "#domain/money/money.ts";
 import {
   isOwnerless,
@@ -179,9 +178,7 @@ function judgeAsOwn(command: Command, view: View, job: JobRow): Pick<Source, "ro
   const user = view.get(keys.user(command.user));
   const { service, report } = job;
   if (!user || !report || !service || service === "print") return refuse("job-not-possible");
-  const sides = Object.entries(report.sides).flatMap(([size, counts]) =>
-    counts.flatMap((count, nth) => (count > 0 ? { size: size as SizeClass, color: nth > 0, count } : [])),
-  );
+  const sides = tallyReportedSides(report.sides);
   const copier = copierNamed(view, job.queue as string as CopierName);
   return view.part({ at: job.at }, (then) => {
     const purse = "establishment";

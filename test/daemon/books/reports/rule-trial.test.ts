@@ -5,8 +5,9 @@ import { test } from "node:test";
 import { BooksFile } from "#books/ledger-database.ts";
 import { runRuleTrial } from "#books/reports/rule-trial.ts";
 import type { PriceName, PrinterName } from "#domain/ids.ts";
+import type { PriceProfile } from "#domain/jobs/charges/price.ts";
 import type { RuleAction, RuleCondition } from "#domain/limits/print-rule.ts";
-import { tryRule } from "#domain/limits/rule-trial.ts";
+import { type TrialPrinter, tryRule } from "#domain/limits/rule-trial.ts";
 import type { JobReport, JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 
@@ -15,6 +16,16 @@ const pricesOf = (name: string, mono: number, color: number) => ({
   mono: money(mono),
   color: money(color),
   sizes: {},
+});
+/** Describes printers with these prices, at which nobody prints for free. */
+const placesOf = (profiles: Record<string, PriceProfile>, more: Partial<TrialPrinter> = {}) => ({
+  printers: Object.entries(profiles).map(([name, profile]) => ({
+    name: name as PrinterName,
+    profile,
+    zone: "UTC",
+    ...more,
+  })),
+  rights: {},
 });
 const prices = { hall: pricesOf("hall", 500, 2_000), copier: pricesOf("copier", 200, 1_000) } as Record<
   PrinterName,
@@ -70,7 +81,7 @@ books.append(
 function runTrial(when: RuleCondition, action: RuleAction) {
   const { jobs, ...trial } = runRuleTrial(
     books,
-    { rule: { id: "r", when, action, off: true }, zone: "UTC", prices },
+    { rule: { id: "r", when, action, off: true }, ...placesOf(prices) },
     100,
   );
   return { ...trial, titles: jobs.map(({ title }) => title) };
@@ -123,7 +134,7 @@ test("a simulated rule sees the sheets that were printed, also for two-sided cop
   const withPaper = { ["hall" as PrinterName]: { ...pricesOf("hall", 500, 2_000), sheet: money(100) } };
   const countOver = (cost: number) => {
     const rule = { id: "r", when: { costOver: money(cost) }, action: { do: "refuse" } } as const;
-    return tryRule({ rule, zone: "UTC", prices: withPaper }, [copies]).touched;
+    return tryRule({ rule, ...placesOf(withPaper) }, [copies]).touched;
   };
   assert.deepEqual([countOver(16_999), countOver(17_000)], [1, 0]);
 });
@@ -132,16 +143,14 @@ test("a simulated rule changes what a release would: also without prices, by eac
   const hall = "hall" as PrinterName;
   const rows = [row(1, { title: "Poster", mono: 0, color: 2 }), row(2, { title: "Memo", mono: 2 })];
   const count = (when: RuleCondition, action: RuleAction, more = {}) =>
-    tryRule(
-      { rule: { id: "r", when, action }, zone: "UTC", prices: { [hall]: pricesOf("free", 0, 0) }, ...more },
-      rows,
-    ).touched;
+    tryRule({ rule: { id: "r", when, action }, ...placesOf({ [hall]: pricesOf("free", 0, 0) }, more) }, rows)
+      .touched;
   assert.equal(count({}, { do: "black" }), 1);
   assert.deepEqual(
-    [count({}, { do: "two-sided" }), count({}, { do: "two-sided" }, { oneSided: [hall] })],
+    [count({}, { do: "two-sided" }), count({}, { do: "two-sided" }, { isOneSided: true })],
     [2, 0],
   );
   const evening = { hours: { from: "18:00", to: "24:00" } };
-  const zones = { [hall]: "America/New_York" };
-  assert.deepEqual([count(evening, { do: "refuse" }), count(evening, { do: "refuse" }, { zones })], [0, 2]);
+  const zone = "America/New_York";
+  assert.deepEqual([count(evening, { do: "refuse" }), count(evening, { do: "refuse" }, { zone })], [0, 2]);
 });
