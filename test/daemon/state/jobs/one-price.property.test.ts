@@ -13,8 +13,9 @@ import { isRefusal } from "#domain/refusal.ts";
 import { priceUnbookedPages } from "#features/copiers/allowed-functions.ts";
 import { tryRule } from "#features/who-may-what/rule-trial.ts";
 import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
+import { previousRelease } from "#state/feature-levels.ts";
 import { LowestPrices } from "#state/prices/lowest-prices.ts";
-import { keys } from "#state/storage/keys.ts";
+import { keys, type Meta } from "#state/storage/keys.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
@@ -170,4 +171,18 @@ test("a copier's running total is what the run is charged, and copies cost as pr
     assert.deepEqual([priceRun("scan", 0), scan.price], [scanned, scanned], seed);
     if (prices.sheet === zero) assert.equal(chargePrint(world, mono, color), charged, seed);
   }
+});
+
+test("until every box is updated, a profile takes only the prices that the previous release charges", () => {
+  const released =
+    "mono color sizes tariff largeFormat duplex sheet finishing finishes paperTypes copier groups vat";
+  const world = createSchool();
+  const meta = { ...(world.get(keys.meta) as Meta), level: previousRelease.level };
+  world.apply(new Map([[keys.meta, meta]]));
+  const last: Pick = (...choices) => choices.at(-1) as (typeof choices)[number];
+  const taken = Object.entries(drawPrices(last)).filter(
+    ([field, value]) =>
+      !isRefusal(world.execute({ name: "set-price", by, profile: { name: defaultPrice, [field]: value } })),
+  );
+  assert.deepEqual(taken.map(([field]) => field).sort(), released.split(" ").sort());
 });
