@@ -2,7 +2,13 @@
 // order in which they come out, each one while every offering counter that counts it has room.
 
 import { defined } from "../defined.ts";
-import { type PrintedPart, type Quote, quotePrintedPart, type UserPrices } from "../jobs/charges/price.ts";
+import {
+  type PrintedPart,
+  type Quote,
+  quoteCopies,
+  quotePrintedPart,
+  type UserPrices,
+} from "../jobs/charges/price.ts";
 import { isPoster } from "../jobs/charges/size-price.ts";
 import {
   addToTally,
@@ -70,8 +76,9 @@ export function toPrintSequence(
 export function toCopySequence(
   service: "copy" | "scan" | "fax",
   tally: Tally,
-  priceOf: (sides: Tally) => Money,
+  prices: UserPrices,
 ): SideSequence {
+  const priceOf = (sides: Tally): Money => quoteCopies(service, sides, prices).total;
   const priceOfOne = (kind: Tally[number]): Money => priceOf([{ ...kind, count: 1 }]);
   const sides = listSides(tally.toSorted((a, b) => priceOfOne(b) - priceOfOne(a)));
   return {

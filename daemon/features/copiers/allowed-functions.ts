@@ -2,7 +2,7 @@
 // the user has made but not yet been charged for are deducted first. Pure.
 
 import { defined } from "#domain/defined.ts";
-import { quoteCopies } from "#domain/jobs/charges/price.ts";
+import { quoteCopies, type UserPrices } from "#domain/jobs/charges/price.ts";
 import type { Tally } from "#domain/jobs/document.ts";
 import type { OfferRoom } from "#domain/limits/offer.ts";
 import { chooseOfferedSides, toCopySequence } from "#domain/limits/offered-pages.ts";
@@ -113,21 +113,20 @@ export const sumQuotaUse = (
   amount: sumBy(unbooked, (each) => fullPriceOf(toBatch(each.service, tallySides(each), terms))),
 });
 
-const fullPriceOf = ({ sides, priceOf }: Batch): Money => priceOf(sides);
+const fullPriceOf = ({ service, sides, profile }: Batch): Money => quoteCopies(service, sides, profile).total;
 
 const copiedSidesOf = ({ service, mono, color, runOn }: UnbookedPages): number =>
   service === "copy" ? mono + color + (runOn ? runOn.mono + runOn.color : 0) : 0;
 
-/** Pages of one service, with the price of any part of them. */
+/** Pages of one service, with their prices. */
 interface Batch {
   readonly service: CopierService;
   readonly sides: Tally;
-  readonly priceOf: (sides: Tally) => Money;
+  readonly profile: UserPrices;
 }
 
 function toBatch(service: CopierService, sides: Tally, { profiles }: CopierTerms): Batch {
-  const profile = profiles[sides.some(({ color }) => color) ? "copy-color" : service];
-  return { service, sides, priceOf: (some) => quoteCopies(service, some, profile).total };
+  return { service, sides, profile: profiles[sides.some(({ color }) => color) ? "copy-color" : service] };
 }
 
 interface Spending {
@@ -144,11 +143,12 @@ const subtractUse = (room: OfferRoom, use: QuotaUse): OfferRoom =>
     measures.flatMap((each) => (room[each] === undefined ? [] : [[each, room[each] - use[each]]])),
   );
 
-function spend({ cost, offer }: Omit<Spending, "isRefused">, { service, sides, priceOf }: Batch): Spending {
-  if (!offer) return { cost: cost + priceOf(sides), offer, isRefused: false };
-  const { use, needed = noUse } = chooseOfferedSides(toCopySequence(service, sides, priceOf), offer.left);
+function spend({ cost, offer }: Omit<Spending, "isRefused">, batch: Batch): Spending {
+  const { service, sides, profile } = batch;
+  if (!offer) return { cost: cost + fullPriceOf(batch), offer, isRefused: false };
+  const { use, needed = noUse } = chooseOfferedSides(toCopySequence(service, sides, profile), offer.left);
   return {
-    cost: cost + priceOf(sides) - use.amount,
+    cost: cost + fullPriceOf(batch) - use.amount,
     offer: { left: subtractUse(offer.left, use), binding: subtractUse(offer.binding, use) },
     isRefused: measures.some((each) => needed[each] > (offer.binding[each] ?? Number.POSITIVE_INFINITY)),
   };

@@ -59,8 +59,7 @@ export function priceCopies(
       : undefined;
   const profile = verdict?.prices ?? own;
   const quote = quoteCopies(service, sides, profile);
-  const listSides = (): SideSequence =>
-    toCopySequence(service, sides, (some) => quoteCopies(service, some, profile).total);
+  const listSides = (): SideSequence => toCopySequence(service, sides, profile);
   const priced = pricePages(view, {
     payer: user,
     named: pages,

@@ -1,6 +1,5 @@
 // Finds how many black A4 pages a person could pay for, by pricing and holding them on a scratch view.
 import { type AccountId, userAccount } from "#domain/ids.ts";
-import { toCopySequence } from "#domain/limits/offered-pages.ts";
 import { isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
 import { fundsOf, spendableCredit } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
@@ -146,10 +145,10 @@ function tryPages(
       sheets: count,
     },
     listSides: () => ({
-      ...toCopySequence("copy", [{ color: false, size: "a4", count: 1 }], ([sides]) =>
-        money(price * (sides?.count ?? 0)),
-      ),
+      sides: [{ color: false, size: "a4" }],
       count,
+      sidesPerSheet: 1,
+      priceOf: ({ sides: [black] }) => money(price * (black?.count ?? 0)),
     }),
     shortfall: "refuse",
   });

@@ -75,6 +75,13 @@ test("after a jam, printed card stock is charged, and folding only for complete 
   assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 0).total, 0);
 });
 
+test("each change of the copier's prices is carried over to scheduled prices that have none of their own", () => {
+  const first = { ...prices, mono: money(600) };
+  const scheduled = rebaseScheduledPrices(prices, first, { ...prices, color: money(9_000), from: 1 });
+  const second = rebaseScheduledPrices(first, { ...first, copier: { scan: money(100) } }, scheduled);
+  assert.deepEqual([second.mono, second.color, second.copier], [600, 9_000, { scan: 100 }]);
+});
+
 test("a changed finishing price also applies to scheduled future price lists that do not override it", () => {
   const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
   const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
