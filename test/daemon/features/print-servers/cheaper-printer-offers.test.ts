@@ -68,3 +68,11 @@ test("a workstation's API key cannot list printers, queues or people, or delete 
   for (const path of ["printers/desk", "queues/main"])
     assert.equal((await requestApi(key, "DELETE", `/api/v1/${path}`)).status, 403);
 });
+
+test("somebody who prints for free is offered no cheaper printer", async () => {
+  const { it, key } = await setUpOffice();
+  await using _it = it;
+  const saved = await requestApi(it.web, "PUT", "/api/v1/rights/*", { body: { ticks: { free: true } } });
+  assert.equal(saved.status, 200, saved.text);
+  assert.deepEqual((await offerOf(key)).json, {});
+});
