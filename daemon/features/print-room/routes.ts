@@ -1,11 +1,10 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
 import type { OrderId } from "#domain/ids.ts";
-import { orderStates, type PrintRoom } from "#domain/jobs/print-room-order.ts";
+import { orderStates } from "#domain/jobs/print-room-order.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { colorEstimated } from "#http/schemas/color-estimated.ts";
 import { offeredUse, offerView } from "#http/schemas/offered-pages.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { amount, jobRef, moneyOut, purse, text, time, version } from "#http/schemas/shapes.ts";
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
@@ -17,7 +16,7 @@ const roomView = z
     papers: z.array(optionView),
     bindings: z.array(optionView),
     version,
-  } satisfies ShapeOf<PrintRoom>)
+  })
   .meta({ id: "PrintRoom" });
 export type PrintRoomView = z.output<typeof roomView>;
 

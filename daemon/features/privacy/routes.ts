@@ -1,9 +1,7 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
 
 import { z } from "zod";
-import type { Retention } from "#domain/people/personal-data-retention.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { time, typedLogin } from "#http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
@@ -49,7 +47,7 @@ export const routes = defineRoutes("people", {
       log: days.exactOptional(),
       money: days.exactOptional(),
       backups: days.exactOptional(),
-    } satisfies ShapeOf<Retention>),
+    }),
     answer: privacyView,
   },
   "GET /api/v1/users/{login}/data": {

@@ -2,7 +2,7 @@
 // terminals start scans.
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "#domain/ids.ts";
-import { cutReasons, type Scanning, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
+import { cutReasons, scanProblems, scanSizes, scanTargets } from "#domain/jobs/scans/scan.ts";
 import { maxAllowedDestinations } from "#domain/jobs/scans/scan-preferences.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
@@ -216,7 +216,7 @@ export const routes = defineRoutes("terminals", {
       cloudServers: allowList.describe("Allowed WebDAV servers."),
       recipients: allowList.describe("Allowed mail domains and addresses."),
       version: version.exactOptional(),
-    } satisfies ShapeOf<Omit<Scanning, "scanners">>),
+    }),
     answer: scanningView,
   },
   "PUT /api/v1/scanning/scanners/{scanner}": {

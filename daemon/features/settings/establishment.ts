@@ -7,6 +7,8 @@ import { defined } from "#domain/defined.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { changeSettings } from "#http/change-settings.ts";
 import { completeView } from "#http/complete-view.ts";
+import { calendarFields, establishmentFields } from "#state/fields/establishment.ts";
+import { withoutEdited } from "#state/fields/field-facts.ts";
 import { type Language, toFullLanguage } from "#words/index.ts";
 import { listOfferedLanguages } from "#words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
@@ -37,7 +39,7 @@ export async function changeEstablishment(
   language: Language,
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
-  const { yearStarts, terms, closures, holidays, hours, whenClosed, ...described } = fields;
+  const described = withoutEdited(fields, calendarFields);
   const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });
@@ -48,7 +50,7 @@ export async function changeEstablishment(
   const hasCalendar = Object.keys(accounting.query({ name: "calendar" }).fixedStarts ?? {}).length > 0;
   const calendar = toCalendarRequest(context, {
     ...(presets && isFirstChoice && !hasCalendar && placePresets[kind].calendar),
-    ...defined({ yearStarts, terms, closures, holidays, hours, whenClosed }),
+    ...withoutEdited(fields, establishmentFields),
   });
   if (isRefusal(calendar)) return calendar;
   const set = (setting: string, text: string): Promise<Refusal | undefined> =>

@@ -10,7 +10,7 @@ export const hasFact = (table: AnyTable, field: string, fact: keyof FieldFacts):
 export const namesNewField = (table: AnyTable, change: object): boolean =>
   Object.keys(change).some((field) => hasFact(table, field, "isNew"));
 
-/** Keeps what no operator edits, for a command that replaces all the rest. That includes unknown fields. */
+/** Drops the table's edited fields. Its internal ones stay, and so do fields that it does not know. */
 export const withoutEdited = <R extends object>(record: R | undefined, table: AnyTable): Partial<R> =>
   Object.fromEntries(
     Object.entries(record ?? {}).filter(

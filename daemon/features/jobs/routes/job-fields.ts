@@ -2,10 +2,8 @@
 
 import { z } from "zod";
 import { namePattern } from "#domain/ids.ts";
-import type { JobField } from "#domain/jobs/job-field.ts";
 import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "#domain/jobs/job-field.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { text } from "#http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);
@@ -24,7 +22,7 @@ export const jobField = z
       .max(maxJobFieldChoices)
       .exactOptional()
       .describe("Only these values; absent: any text."),
-  } satisfies ShapeOf<JobField>)
+  })
   .meta({ id: "JobField" });
 export type JobFieldView = z.output<typeof jobField>;
 

@@ -1,9 +1,7 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 
 import { z } from "zod";
-import type { CardForm } from "#domain/printers/reader-profile.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import { cardNumber, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
@@ -36,7 +34,7 @@ export const cardForm = z
       .exactOptional()
       .describe("The notation of the result; the reader's own if absent."),
     digits: characters.exactOptional(),
-  } satisfies ShapeOf<CardForm>)
+  })
   .describe(
     "Rules that turn a reader's raw text into a card number, applied in this order. Absent rules are skipped.",
   )

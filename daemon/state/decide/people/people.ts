@@ -12,6 +12,7 @@ import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#do
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import type { EditedField } from "#state/fields/field-table.ts";
 import { userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
@@ -48,7 +49,7 @@ export interface PeopleCommands {
        * The fields to change. An empty string or list removes a field. Set `enteredEmail` too when an
        * administrator enters the `email`.
        */
-      change: PersonProfile & Partial<Pick<User, ChangeableField>>;
+      change: Partial<Pick<User, ChangeableField>>;
     } & SeenVersion;
     answer: User;
   };
@@ -59,26 +60,11 @@ export interface PeopleCommands {
   "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
 }
 
-/** The user fields that `change-user` can change in addition to the profile fields. */
+/** Closing a user, cards and codes have commands of their own. */
 type ChangeableField =
-  | "login"
-  | "name"
-  | "limited"
-  | "overdraft"
+  | Exclude<EditedField<typeof userFields>, "closed" | "cards" | "code">
   | "enteredEmail"
-  | "logins"
-  | "listKeys"
-  | "optionalActivities"
-  | "password"
-  | "pin"
-  | "roles"
-  | "scope"
-  | "kind"
-  | "endsAt"
-  | "language"
-  | "release"
-  | "titlesHidden"
-  | "moreTime";
+  | "listKeys";
 
 export const peopleCommands: CommandTable<PeopleCommands> = {
   "claim-box": { decide: claimBox, ...usualRules.voter("none") },
