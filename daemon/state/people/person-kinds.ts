@@ -3,7 +3,6 @@
 import type { Reach } from "#domain/access/role-permissions.ts";
 import { kindOf } from "#domain/boxes/establishment.ts";
 import { type UserId, userAccount } from "#domain/ids.ts";
-import type { BudgetOwner } from "#domain/limits/purse.ts";
 import type { LongWork } from "#domain/long-work.ts";
 import { openAccount } from "#domain/money/account.ts";
 import { everyActivity, type UnitKind } from "#domain/people/organisational-unit.ts";
@@ -81,7 +80,7 @@ export class PersonKinds<Kind extends object> {
   readonly #apart: readonly ReadonlySet<string>[];
   /** The names that a rule, a price or a budget uses, and the groups with rights. */
   readonly #named: Readonly<Record<"groups" | "departments" | "logins", ReadonlySet<string>>>;
-  readonly #hasSetting = new Map<string, boolean>();
+  readonly #namedUnits = new Map<string, boolean>();
 
   constructor(
     site: SampleSite,
@@ -178,36 +177,39 @@ export class PersonKinds<Kind extends object> {
       optionalActivities,
       ...others
     } = pickDeciding.user(belonging);
-    const isNamed = (kind: BudgetOwner["kind"], name: string): boolean =>
-      (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) !== undefined ||
-      this.#hasTraits(kind, name);
-    const isDepartmentNamed =
-      department !== undefined &&
-      (isNamed("department", department) || this.#named.departments.has(foldForSearch(department)));
     return JSON.stringify([
-      groupsOf(state, belonging).filter((group) => this.#isGroupNamed(foldForSearch(group))),
-      isDepartmentNamed && department,
-      activities.map((name) => (name === everyActivity || isNamed("activity", name)) && name),
+      groupsOf(state, belonging).filter((group) => this.#isNamed("group", group)),
+      department !== undefined && this.#isNamed("department", department) && department,
+      activities.map((name) => this.#isNamed("activity", name) && name),
       activities.map((name) => optionalActivities?.includes(name) ?? false),
       pickDeciding.unit(site ? findStoredUnit(state, "site", site) : undefined),
       others,
     ]);
   }
 
-  #hasTraits(kind: UnitKind, name: string): boolean {
-    return Object.keys(pickDeciding.unit(findStoredUnit(this.#site.state, kind, name))).length > 0;
+  /** Whether a setting names the unit, or the unit itself has a field that decides a release. */
+  #isNamed(kind: Exclude<UnitKind, "site">, name: string): boolean {
+    const key = `${kind} ${name}`;
+    const isNamed =
+      this.#namedUnits.get(key) ??
+      (this.#hasSetting(kind, name) ||
+        Object.keys(pickDeciding.unit(findStoredUnit(this.#site.state, kind, name))).length > 0);
+    this.#namedUnits.set(key, isNamed);
+    return isNamed;
   }
 
-  #isGroupNamed(group: string): boolean {
-    const isNamed =
-      this.#hasSetting.get(group) ??
-      (this.#named.groups.has(group) ||
-        this.#hasTraits("group", group) ||
+  #hasSetting(kind: Exclude<UnitKind, "site">, name: string): boolean {
+    const { state } = this.#site;
+    const folded = foldForSearch(name);
+    if (kind === "group")
+      return (
+        this.#named.groups.has(folded) ||
         (["group-quotas", "group-payers", "grant-plans"] as const).some((table) =>
-          readTable(this.#site.state, table).get(group),
-        ));
-    this.#hasSetting.set(group, isNamed);
-    return isNamed;
+          readTable(state, table).get(folded),
+        )
+      );
+    if (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) return true;
+    return kind === "activity" ? name === everyActivity : this.#named.departments.has(folded);
   }
 }
 
