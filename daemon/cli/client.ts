@@ -1,5 +1,6 @@
 // The command line's HTTP client for a box's API. It imports only the types of the API's definition
 // (`Contract`). A route is named by its method and path.
+
 import { createReadStream, createWriteStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { ClientRequest, IncomingMessage } from "node:http";
@@ -8,6 +9,7 @@ import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
 import type { Contract, RouteName } from "#contract.ts";
 import { defined } from "#domain/defined.ts";
+import type { AnyFacts } from "#domain/refusal.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
@@ -60,7 +62,7 @@ export interface ProblemDocument {
   readonly kind: "refusal" | "fault";
   readonly retry?: "now" | "later" | "never";
   /** The facts of a refusal. */
-  readonly with?: Readonly<Record<string, string | number>>;
+  readonly with?: AnyFacts;
 }
 
 /** Delays before each retry. Only idempotent requests and those with an idempotency key are retried. */

@@ -4,7 +4,7 @@ import { formatSettingValue, type Setting } from "#config/index.ts";
 import type { Core } from "#core.ts";
 import { signerOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { credentialsMask, maskUrlCredentials } from "#runtime/logs/log.ts";
 import type { SettingProblem, SettingState, SettingsChange } from "#settings/layered-settings.ts";
 import { trustSetting } from "#settings/server-passwords.ts";
@@ -34,14 +34,11 @@ export async function changeSettings(
     return refuseSettings(
       refused.problems.map((problem) => toFieldError(language, settings.list(), problem)),
     );
-  if (refused)
-    return {
-      ...refused,
-      with: {
-        ...refused.with,
-        setting: findSettingLabel(settings.list(), refused.with?.["setting"], language),
-      },
-    };
+  if (isRefusedAs(refused, "setting-local", "settings-changed"))
+    return addFacts(refused, {
+      setting: findSettingLabel(settings.list(), refused.with.setting, language),
+    });
+  if (refused) return refused;
   log.info("settings changed", {
     settings: Object.keys(change.values),
     by: change.by,

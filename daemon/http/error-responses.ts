@@ -4,7 +4,7 @@ import type { z } from "zod";
 import { defined } from "#domain/defined.ts";
 import type { FaultCode } from "#domain/fault-code.ts";
 import { namePattern } from "#domain/ids.ts";
-import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
+import { type AnyFacts, addFacts, badInput, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
 import { isDiskFull, isFault } from "#runtime/faults.ts";
 import type { Key } from "#words/en.ts";
 import { type Language, say } from "#words/index.ts";
@@ -29,7 +29,7 @@ export interface Problem {
   readonly kind: "refusal" | "fault";
   /** For a technical failure (`kind` is "fault"), whether and when retrying the request can help. */
   readonly retry?: "now" | "later" | "never";
-  readonly with?: Refusal["with"];
+  readonly with?: AnyFacts;
   /** Every invalid field of the request, each with its message. */
   readonly errors?: readonly { readonly field: string; readonly detail: string }[];
 }
@@ -43,9 +43,7 @@ export interface Site {
 }
 
 /** A refusal that lists several invalid fields, each with its message. */
-export interface FieldsRefusal extends Refusal {
-  readonly errors: NonNullable<Problem["errors"]>;
-}
+export type FieldsRefusal = Refusal<"bad-input"> & { readonly errors: NonNullable<Problem["errors"]> };
 
 /** Builds a `bad-input` refusal for several fields. The first field, which people know as `label`, supplies the main message. */
 export const refuseFields = (errors: FieldsRefusal["errors"], label?: string): FieldsRefusal => ({
@@ -60,12 +58,10 @@ export const refuseFields = (errors: FieldsRefusal["errors"], label?: string): F
 function rephraseBadInput(language: Language, refusal: Refusal, currency: string): string | undefined {
   const { field, detail, label } = refusal.with ?? {};
   // The detail `choice` comes with the title that an administrator gave to a job's field.
-  if (refusal.refused !== "bad-input" || !field || label || detail === "choice" || isKey(`field.${field}`))
+  if (!isRefusedAs(refusal, "bad-input") || !field || label || detail === "choice" || isKey(`field.${field}`))
     return undefined;
   if (field === "request") return say(language, "refused.bad-input");
-  const name = String(field)
-    .split(".")
-    .findLast((part) => !/^\d+$/.test(part));
+  const name = field.split(".").findLast((part) => !/^\d+$/.test(part));
   const spell = (joiner: string): string =>
     String(name)
       .replace(/(?<=[a-z])(?=[A-Z])/g, joiner)
@@ -73,7 +69,7 @@ function rephraseBadInput(language: Language, refusal: Refusal, currency: string
   const key = [`field.${name}`, `audit.field.${name}`, `audit.label.${spell("-")}`].find(isKey);
   return refusalSentence(
     language,
-    refuse("bad-input", { ...refusal.with, label: key ? fill(language, key, {}) : spell(" ") }),
+    addFacts(refusal, { label: key ? fill(language, key, {}) : spell(" ") }),
     currency,
   );
 }
@@ -118,14 +114,14 @@ export function faultProblem(language: Language, error: unknown): Problem {
 export function invalidProblem(language: Language, error: z.ZodError, site: Site): Problem {
   const [first = refuse("bad-input"), ...others] = error.issues.map(issueToRefusal);
   const errors = [first, ...others].map((refusal) => ({
-    field: String(refusal.with?.["field"] ?? "request"),
-    detail: fill(language, `detail.${refusal.with?.["detail"] ?? "other"}` as Key, refusal.with ?? {}),
+    field: refusal.with?.field ?? "request",
+    detail: fill(language, `detail.${refusal.with?.detail ?? "other"}` as Key, refusal.with ?? {}),
   }));
   return { ...refusalProblem(language, first, site), errors };
 }
 
 /** Converts a zod issue to a `bad-input` refusal, in the same form as the domain's own refusals. */
-function issueToRefusal(issue: z.core.$ZodIssue): Refusal {
+function issueToRefusal(issue: z.core.$ZodIssue): Refusal<"bad-input"> {
   const path = [...issue.path, ...(issue.code === "unrecognized_keys" ? issue.keys.slice(0, 1) : [])];
   return refuse("bad-input", { field: path.join(".") || "request", ...describeIssue(issue) });
 }

@@ -5,7 +5,7 @@ import { type Actor, bareLoginOf } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { nameActor } from "#words/actors.ts";
 import { type Language, say } from "#words/say.ts";
 import { type Problem, refusalProblem } from "./error-responses.ts";
@@ -77,11 +77,10 @@ export function nameAuthor(
 /** Builds the problem document of a refusal. If it tells of an actor, such as a till's cashier, pages get their name. */
 export function toNamedProblem(core: Core, refusal: Refusal, language: Language): Problem {
   const problem = refusalProblem(language, refusal, core);
-  const name = refusal.with?.["by"];
-  if (typeof name !== "string" || name === "") return problem;
-  const by = nameAuthor(core, { kind: "operator", name }, core.clock.now(), language);
+  if (!isRefusedAs(refusal, "till-open", "settings-changed") || !refusal.with.by) return problem;
+  const by = nameAuthor(core, { kind: "operator", name: refusal.with.by }, core.clock.now(), language);
   return {
     ...problem,
-    sentence: refusalProblem(language, { ...refusal, with: { ...refusal.with, by } }, core).detail,
+    sentence: refusalProblem(language, addFacts(refusal, { by }), core).detail,
   };
 }

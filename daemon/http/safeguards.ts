@@ -5,7 +5,7 @@ import { asksApproval, isOverLimit } from "#domain/access/approval.ts";
 import { maxWithoutProof, type Safeguards } from "#domain/access/safeguards.ts";
 import type { BrowserSession } from "#domain/access/session-lifetime.ts";
 import { defined } from "#domain/defined.ts";
-import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, isRefusedAs, type Refusal, refuse } from "#domain/refusal.ts";
 import { readUploadBytes } from "#runtime/sheets/sheet-reader.ts";
 import { guardRequest } from "#state/access/request-safeguards.ts";
 import {
@@ -63,7 +63,7 @@ export async function handleWithSafeguards(
     ...(isApproved ? {} : approvalSafeguardsOf(core, request)),
   });
   const answer = await endpoint.handle(core, replayCall());
-  if (!isRefusal(answer) || answer.refused !== "approval-separate") return answer;
+  if (!isRefusedAs(answer, "approval-separate")) return answer;
   // Only a request that has done nothing yet, and whose upload was kept, can be carried out later.
   if (guarded.hasChanged || (route.document && !list)) return answer;
   const hold = route.approval === "then-repeat" ? holdUntilRepeated : holdRequest;

@@ -30,9 +30,9 @@ export async function sendWithOfferedPages<C extends Command>(
   send: (command: C) => Promise<ProposalAnswer>,
 ): Promise<ProposalAnswer> {
   const answer = await send(command);
-  const lent = isRefusal(answer.outcome) ? answer.outcome.with?.["recall"] : undefined;
+  const lent = isRefusal(answer.outcome) ? answer.outcome.with?.recall : undefined;
   if (lent === undefined) return answer;
-  const accounts = String(lent).split(" ") as AccountId[];
+  const accounts = lent.split(" ") as AccountId[];
   for (const account of accounts) await returnOwnAllowance(parts, account);
   await Promise.all(accounts.map((account) => recallAllAllowances(parts, account)));
   return send({ ...command, recalled: true });
@@ -65,14 +65,9 @@ async function proposeWithCredit(
 function findRecallableShortfall({
   outcome,
 }: ProposalAnswer): { readonly account: AccountId; readonly missing: number } | undefined {
-  if (!isRefusal(outcome) || !lacksMoney(outcome) || outcome.with?.["lent"] === undefined) return undefined;
-  const account = outcome.with["account"] as AccountId | undefined;
-  return (
-    account && {
-      account,
-      missing: Number(outcome.with["toRecall"] ?? outcome.with["missing"]),
-    }
-  );
+  if (!lacksMoney(outcome)) return undefined;
+  const { account, lent, missing = 0, toRecall = missing } = outcome.with;
+  return account && lent !== undefined ? { account, missing: toRecall } : undefined;
 }
 
 /**

@@ -236,8 +236,8 @@ function splitHold<H extends Hold>(hold: H, { localCredit, own }: DecisionContex
  * applies while the box is offline.
  */
 function toOfflineRefusal(refusal: Refusal, { read, localCredit, own }: DecisionContext): Refusal {
-  if (!lacksMoney(refusal) || !refusal.with?.account) return refusal;
-  const id = refusal.with?.account as Hold["account"];
+  if (!lacksMoney(refusal) || !refusal.with.account) return refusal;
+  const id = refusal.with.account;
   const account = readRecord<Account>(read, keys.account(id));
   if (!account?.limited) return refuse("box-cut-off");
   const lent = Math.min(localCredit.available(id, own), computeCover(account, own.holdings.held(id)));

@@ -5,7 +5,7 @@ import type { AccountId, JobId, UserId } from "#domain/ids.ts";
 import type { ReservationAnswer } from "#domain/jobs/charges/reservation.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { payingAccount } from "#domain/limits/purse.ts";
-import { isRefusal, lacksMoney, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, lacksMoney, type Refusal } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
@@ -39,11 +39,12 @@ async function reserveWithCredit(
   if (!isRefusal(outcome)) return answer;
   const retry = (): Promise<ProposalAnswer> =>
     parts.online({ ...command, ...nextAttempt(parts, command.job) });
-  const account = outcome.with?.account as AccountId | undefined;
   // A job that prints by itself recalls money, but no quota.
   const mayRecall = command.by.kind !== "box" || lacksMoney(outcome);
-  if (lacksCredit(outcome) && account !== undefined && mayRecall)
-    return (await recallAllowances(parts, account, Number(outcome.with?.missing))) ? retry() : answer;
+  if (lacksCredit(outcome) && outcome.with.account && mayRecall)
+    return (await recallAllowances(parts, outcome.with.account, outcome.with.missing ?? 0))
+      ? retry()
+      : answer;
   // Retry if another box has tried to print the job since this box read it, which made the request's attempt
   // number out of date.
   const isStale =
@@ -61,8 +62,8 @@ function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt
  * Says whether a job was refused for lack of credit or quota. The missing amount might only be set aside for
  * another box.
  */
-const lacksCredit = (refusal: Refusal): boolean =>
-  lacksMoney(refusal) || (refusal.refused === "quota-reached" && refusal.with?.["account"] !== undefined);
+const lacksCredit = (refusal: Refusal) =>
+  isRefusedAs(refusal, "account-limit-reached", "budget-reached", "quota-reached");
 
 /**
  * Returns the account, if any, that can pay for this print only after this box gives back the credit set
@@ -82,6 +83,6 @@ function findAccountNeedingOwnAllowance(
 
 /** A tracked queue does not refuse a job that its purse cannot pay, but reserves nothing for it. */
 function findLackingAccount(owner: UserId, outcome: ReservationAnswer | Refusal): AccountId | undefined {
-  if (isRefusal(outcome)) return lacksCredit(outcome) ? (outcome.with?.["account"] as AccountId) : undefined;
+  if (isRefusal(outcome)) return lacksCredit(outcome) ? outcome.with.account : undefined;
   return outcome.holds.length === 0 ? payingAccount(owner, outcome.quote.purse) : undefined;
 }

@@ -5,7 +5,7 @@ import { asksForAnswer } from "#domain/jobs/job-question.ts";
 import { splitCauses } from "#domain/jobs/print-end.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { money } from "#domain/money/money.ts";
-import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import type { Refusal, RefusalCode } from "#domain/refusal.ts";
 import { isOwnReason } from "#domain/reports/own-reasons.ts";
 import {
   approvalStepOf,
@@ -136,7 +136,7 @@ function eventSentence(
         asksForAnswer(problem) || facts["confirmed"] ? "message.waits" : "message.refused",
         {
           title,
-          sentence: refusalSentence(language, refuse(problem as RefusalCode, message.facts), currency),
+          sentence: refusalSentence(language, { refused: problem as RefusalCode, with: facts }, currency),
         },
       );
   }

@@ -3,13 +3,14 @@
 import type { Contract, RouteName } from "#contract.ts";
 import type { ClientAnswer, ClientInput } from "#http/route.ts";
 import { defined } from "#words/defined.ts";
+import type { AnyFacts } from "#words/index.ts";
 import { withProof } from "./sign-in/reauthentication.ts";
 
 /** An error response from the box (RFC 9457), with a message meant for users. */
 export class Problem extends Error {
   readonly code: string;
   readonly status: number;
-  readonly with: Readonly<Record<string, string | number>>;
+  readonly with: AnyFacts;
   /** Validation errors of individual fields. */
   readonly errors: readonly { readonly field: string; readonly detail: string }[];
 

@@ -3,12 +3,12 @@
 
 import { defined } from "../defined.ts";
 import type { SourceName, UserId } from "../ids.ts";
-import type { Money } from "../money/money.ts";
+import { type Money, money } from "../money/money.ts";
 import { type Refusal, refuse } from "../refusal.ts";
 import { sumAll } from "../sum.ts";
 
 /** The largest amount that a browser may move without re-authentication, in ten-thousandths of the currency. */
-export const maxWithoutProof = 50 * 10_000;
+export const maxWithoutProof = money(50 * 10_000);
 
 /** The limits within which the commands of one request must stay. */
 export interface Safeguards {
@@ -62,8 +62,8 @@ function checkApproval(
   { amount, administrators }: Safeguards,
   effects: readonly Effect[],
 ): Refusal | undefined {
-  const given = sumAll(effects.map((effect) => effect.given ?? 0));
-  const hold = (kind: string, { user, subject }: Effect = {}): Refusal =>
+  const given = money(sumAll(effects.map((effect) => effect.given ?? 0)));
+  const hold = (kind: "administrator" | "credit" | "unlimited", { user, subject }: Effect = {}): Refusal =>
     refuse("approval-separate", { kind, given, ...defined({ user, subject }) });
   const control = effects.find(
     ({ givesControl, source }) => givesControl ?? (source && administrators?.sources.includes(source)),

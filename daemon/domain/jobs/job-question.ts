@@ -23,7 +23,7 @@ export const asksForAnswer = (code: string | undefined): boolean => questionCode
 
 /** Returns when a job prints as it was sent, in ms since 1970, unless its owner answers a suggestion first. */
 export const answerDeadlineOf = ({ question, attempt }: Job): number | undefined =>
-  question?.refused === "rule-suggests" && attempt === 0 ? Number(question.with?.["until"]) : undefined;
+  question?.refused === "rule-suggests" && attempt === 0 ? question.with?.until : undefined;
 
 export interface UnprintedJob {
   /** The printer's display name. */
@@ -47,4 +47,4 @@ export function toUnprintedQuestion({ printer, causes, resentBy }: UnprintedJob)
 
 /** Lists why nothing came out at a job's last release. It is empty for any other question. */
 export const causesOfQuestion = (question: Refusal | undefined): string[] =>
-  splitCauses(question?.with?.["causes"]);
+  splitCauses(question?.with?.causes);

@@ -6,7 +6,8 @@ import { defined } from "../defined.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "../ids.ts";
 import type { PrintApproval } from "../limits/print-approval.ts";
 import type { Purse } from "../limits/purse.ts";
-import { type Refusal, type RefusalCode, refuse } from "../refusal.ts";
+import { type DocumentCode, type Refusal, refuse } from "../refusal.ts";
+import type { RefusalFacts } from "../refusal-facts.ts";
 import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
 import type { HoldPeriod } from "./hold-until.ts";
 import type { JobFieldValues } from "./job-field.ts";
@@ -80,9 +81,9 @@ export interface JobDocument extends FileDigest {
   /** What inspecting the document found, such as its pages. Absent until it has been inspected. */
   readonly facts?: PackedFacts;
   /** Why inspection failed, if it did. The job then stays held. */
-  readonly problem?: RefusalCode;
+  readonly problem?: DocumentCode;
   /** The limit that a document exceeds, as its refusal names it. */
-  readonly exceeds?: NonNullable<Refusal["with"]>;
+  readonly exceeds?: RefusalFacts["document-too-large"];
   /**
    * Set if the same document was sent just before (`daemon/domain/jobs/duplicate-job.ts`). The job then prints
    * only if it is selected explicitly.

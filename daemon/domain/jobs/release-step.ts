@@ -2,7 +2,7 @@
 import { defined } from "../defined.ts";
 import type { Purse } from "../limits/purse.ts";
 import type { Money } from "../money/money.ts";
-import type { Refusal, RefusalCode } from "../refusal.ts";
+import { addFacts, isRefusedAs, type Refusal, type RefusalCode } from "../refusal.ts";
 import { sumBy } from "../sum.ts";
 import type { Quote } from "./charges/price.ts";
 import type { Ticket } from "./document.ts";
@@ -33,7 +33,10 @@ export type PassedStepCode =
   | "establishment-pays";
 
 /** One step of a decision. A step that refuses or asks has the code and the facts of its refusal. */
-export type ReleaseStep = { readonly topic: StepTopic; readonly with?: NonNullable<Refusal["with"]> } & (
+export type ReleaseStep = {
+  readonly topic: StepTopic;
+  readonly with?: Readonly<Record<string, string | number>>;
+} & (
   | { readonly outcome: "passed"; readonly code: PassedStepCode }
   | { readonly outcome: "asks" | "refused"; readonly code: RefusalCode }
 );
@@ -90,17 +93,15 @@ export const certainRefusalOf = ({ quote, question, refusal }: Explanation): Ref
 
 /** Returns how much credit is missing, if that is all that a refusal is about. Money at another box is not missing. */
 export const missingCreditOf = (refusal: Refusal | undefined): Money | undefined =>
-  refusal?.refused === "account-limit-reached" && !refusal.with?.["lent"]
-    ? (Number(refusal.with?.["missing"]) as Money)
-    : undefined;
+  isRefusedAs(refusal, "account-limit-reached") && !refusal.with?.lent ? refusal.with?.missing : undefined;
 
 /** Whether a quota or a budget has too little left, which another printer would seldom change. */
-export const isShortage = ({ refused }: Refusal): boolean =>
-  refused === "quota-reached" || refused === "budget-reached";
+export const isShortage = (refusal: Refusal): refusal is Refusal<"quota-reached" | "budget-reached"> =>
+  isRefusedAs(refusal, "quota-reached", "budget-reached");
 
 /** Notes in a shortage that it counts other jobs, which have not printed yet. */
 export const afterOtherJobs = (refusal: Refusal): Refusal =>
-  isShortage(refusal) ? { ...refusal, with: { ...refusal.with, afterOthers: 1 } } : refusal;
+  isShortage(refusal) ? addFacts(refusal, { afterOthers: 1 }) : refusal;
 
 /** Returns by how much `credit` falls short of the prices that it pays, whatever else refuses the prints. */
 export function computeMissingCredit(

@@ -125,7 +125,7 @@ export function checkSpendable(account: Account, amount: Money): Refusal | undef
   if (!account.limited || amount <= spendableCredit(account)) return undefined;
   // A payment pays off any debt first, so the missing amount includes the debt.
   return refuse("account-limit-reached", {
-    missing: amount - (account.lent ? spendableCredit(account) : availableCredit(account)),
+    missing: money(amount - (account.lent ? spendableCredit(account) : availableCredit(account))),
     account: account.id,
     ...(amount <= fundsOf(account) && { lent: account.allowances, spendable: spendableCredit(account) }),
   });

@@ -1,4 +1,5 @@
 // Unsettled money that prevents erasing or removing a user: credit, a debt, a reservation or an open payment.
+import { type Money, money } from "../money/money.ts";
 import { isPaymentOver, type Payment } from "../money/payment.ts";
 import { type Refusal, refuse } from "../refusal.ts";
 
@@ -7,10 +8,10 @@ export interface OpenMoney {
    * The user's own money; negative for a debt. Free credit granted by the site is ignored, because it lapses
    * when the account is closed.
    */
-  readonly own: number;
-  readonly reserved: number;
+  readonly own: Money;
+  readonly reserved: Money;
   /** The user's credit that is set aside for boxes to spend while they are cut off from the cluster. */
-  readonly lent: number;
+  readonly lent: Money;
   /** The user's online payments, in any state. */
   readonly payments: readonly Payment[];
 }
@@ -35,7 +36,7 @@ export function checkNoOpenMoney(
   now: number,
 ): Refusal | undefined {
   const open = payments.find((payment) => isOpenPayment(payment, now));
-  if (own < 0) return refuse("credit-left", { balance: own, name, debt: -own });
+  if (own < 0) return refuse("credit-left", { balance: own, name, debt: money(-own) });
   if (open) return refuse("credit-left", { balance: own, name, payment: open.id, total: open.amount });
   if (own > 0) return refuse("credit-left", { balance: own });
   if (reserved > 0) return refuse("credit-left", { balance: own, reserved });

@@ -56,7 +56,7 @@ export const handlers: Handlers<typeof routes, BackupContext> = {
     if (isRefusal(upload))
       log.warn("a backup that was brought cannot be restored", {
         by: by.name,
-        why: upload.with?.["detail"] ?? upload.refused,
+        why: upload.with?.detail ?? upload.refused,
       });
     else log.info("a backup was brought", { by: by.name, madeAt: upload.madeAt, bytes: upload.bytes });
     return upload;

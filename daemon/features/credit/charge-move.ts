@@ -52,7 +52,7 @@ type Moving = Pick<JobCharge, "id" | "charge"> & { readonly whole: Pick<JobCharg
 function findMoving(core: Core, job: JobId, { charge, login }: MoveBody): Moving | Refusal {
   const ending = core.books.endedJob(job);
   if (login === undefined) {
-    const unnamed = ending && isOwnerless(ending) ? { unnamed: 1 } : undefined;
+    const unnamed = ending && isOwnerless(ending) ? ({ unnamed: 1 } as const) : undefined;
     return findCharge(core, job, charge) ?? refuse("charge-not-movable", unnamed);
   }
   if (!ending || !isOwnerless(ending)) return refuse("job-not-possible");

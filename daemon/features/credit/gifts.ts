@@ -51,7 +51,7 @@ export async function offerGift(
   const isForAll = shown === undefined || shown === amount * users.length;
   const cost = isForAll ? undefined : await priceGift(core, order, request);
   if (isRefusal(cost)) return cost;
-  if (cost && shown !== cost.total) return badInput("to", "cost-changed", { total: cost.total });
+  if (cost && shown !== cost.total) return badInput("to", "cost-changed", { total: money(cost.total) });
   const result = await bookForRecipients(core, users, request, (id, user) =>
     bookCredit(core.accounting, terms, { by: request.by, id, user, amount, reason }),
   );

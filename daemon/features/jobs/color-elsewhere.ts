@@ -1,6 +1,6 @@
 // Tells a user who has no right to print in colour at one printer whether another printer would take the job.
 import type { Quote } from "#domain/jobs/charges/price.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { type Language, say } from "#words/index.ts";
 
 const maxNamedPrinters = 3;
@@ -12,7 +12,7 @@ interface Verdict {
 }
 
 export const lacksColorRight = (quote: Verdict["quote"]): boolean =>
-  isRefusal(quote) && quote.refused === "right-missing" && quote.with?.["function"] === "print-color";
+  isRefusedAs(quote, "right-missing") && quote.with.function === "print-color";
 
 /**
  * `verdicts` are those of all printers of the job's queue. Returns undefined if no printer takes the job in

@@ -184,7 +184,7 @@ function describeShortage(
   if (!refusal) return {};
   const missing = missingCreditOf(refusal);
   const sentence =
-    missing !== undefined && refusal.with?.["here"] === undefined
+    missing !== undefined && refusal.with?.here === undefined
       ? say(language, "portal.missing", { missing: formatMoney(language, missing, currency) })
       : refusalSentence(language, refusal, currency, zone);
   return { lacks: { code: refusal.refused, sentence } };

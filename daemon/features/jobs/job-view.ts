@@ -135,7 +135,7 @@ function findAwaitedApprover({ accounting }: Core, { id, approvals }: Job): stri
   const printer = approvals?.find(({ state }) => state === "asked")?.printer;
   if (printer === undefined) return undefined;
   const refusal = accounting.query({ name: "approval-need", job: id, printer })?.refusal;
-  return refusal?.refused === "rule-approval-awaited" ? String(refusal.with?.["manager"]) : undefined;
+  return refusal?.refused === "rule-approval-awaited" ? refusal.with?.manager : undefined;
 }
 
 /** Says why nothing came out at a held job's last release. */

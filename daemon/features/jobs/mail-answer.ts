@@ -215,9 +215,9 @@ function describeJob(writer: Writer, title: string, id: JobId): string {
   const job = context.accounting.query({ name: "job", id });
   const ended = context.accounting.query({ name: "ended-job", id });
   if (!job && ended) return describeEndedJob(writer, title, ended);
-  const { facts, problem } = job?.document ?? {};
+  const { facts, problem, exceeds } = job?.document ?? {};
   if (problem === "document-password-error") return say(language, "message.locked", { title });
-  if (problem !== undefined) return describeRefusal(writer, title, refuse(problem));
+  if (problem !== undefined) return describeRefusal(writer, title, refuse(problem, exceeds));
   if (!job || !facts) return say(language, "mail.print.uncounted", { title });
   const reserved = job.reservation && context.accounting.query({ name: "reservation", id: job.reservation });
   if (!reserved && writer.user?.visit !== undefined)

@@ -5,7 +5,7 @@ import { ConnectionError } from "#domain/boxes/connection-failure.ts";
 import type { ContractName, PaymentId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { PaymentReport } from "#domain/money/payment.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { type Language, say } from "#words/index.ts";
 import type {
   CheckoutRequest,
@@ -81,7 +81,9 @@ export async function testContract(trial: Trial, request: TrialRequest): Promise
 
 /** Adds who refused the connection to a trial's refusal. People who pay are not told about the site's network. */
 export const withConnectionFailure = (refusal: Refusal, error: unknown): Refusal =>
-  error instanceof ConnectionError ? { ...refusal, with: { ...refusal.with, told: error.message } } : refusal;
+  error instanceof ConnectionError && isRefusedAs(refusal, "payment-refused", "payment-silent")
+    ? addFacts(refusal, { told: error.message })
+    : refusal;
 
 function trialOrder({ tools, provider, payment, currency }: Trial, request: TrialRequest): CheckoutRequest {
   const { contract, notified, origin = notified ?? fallbackOrigin, language = "en" } = request;

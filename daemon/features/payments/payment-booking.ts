@@ -74,7 +74,7 @@ export const paymentIdFor = (contract: ContractName, order: string): PaymentId =
 
 const isLivePaid = ({ state, mode }: PaymentReport): boolean => state === "paid" && mode === "live";
 const isPayerDeleted = (refusal: Refusal): boolean =>
-  refusal.refused === "no-such-thing" && refusal.with?.["kind"] === "user";
+  refusal.refused === "no-such-thing" && refusal.with?.kind === "user";
 const maxReferenceLength = 255;
 
 export class Bookkeeper {

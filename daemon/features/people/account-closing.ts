@@ -1,10 +1,12 @@
 // Closes users' accounts, on an administrator's request or when the user has left or expired.
+
 import type { Accounting } from "#accounting.ts";
 import type { Core } from "#core.ts";
 import { isClockInDoubt } from "#domain/boxes/clock-trust.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { isHeld } from "#domain/jobs/job.ts";
 import type { Actor } from "#domain/money/ledger.ts";
+import { money } from "#domain/money/money.ts";
 import type { Payment } from "#domain/money/payment.ts";
 import { checkNoOpenMoney } from "#domain/people/erasure-blockers.ts";
 import type { User } from "#domain/people/user.ts";
@@ -52,8 +54,8 @@ export async function closeForErasure(
 ): Promise<Refusal | undefined> {
   const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
   // Credit that is set aside at boxes is taken back once the account is closed.
-  const money = { own: own - debt, reserved, lent: 0, payments };
-  const open = checkNoOpenMoney(user.name || user.login || user.id, money, now);
+  const held = { own: money(own - debt), reserved: money(reserved), lent: money(0), payments };
+  const open = checkNoOpenMoney(user.name || user.login || user.id, held, now);
   if (open || user.closed) return open;
   const closed = await closeUser(accounting, user, by, "erased");
   if (isRefusal(closed)) return closed;
@@ -72,7 +74,7 @@ export async function tryErasure(core: Core, user: User, by: Actor): Promise<obj
     (await closeForErasure(accounting, user, by, payments, core.clock.now())) ??
     (await accounting.execute({ name: "erase-user", by, ...erasure }));
   // The real erasure recalls what is set aside at boxes.
-  return isRefusal(outcome) && outcome.with?.["lent"] ? undefined : outcome;
+  return isRefusal(outcome) && outcome.with?.lent ? undefined : outcome;
 }
 
 const closeEveryMs = 60_000;

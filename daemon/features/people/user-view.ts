@@ -111,5 +111,5 @@ export function buildUserDetails(context: PeopleContext, user: User, by: Actor):
     user: user.id,
   });
   const view = finishAtOnce(buildViewsWithStanding(context, [user]))[0] as UserView;
-  return refusal?.with?.["above"] === undefined ? view : { ...view, hasMoreRights: true };
+  return refusal?.with?.above === undefined ? view : { ...view, hasMoreRights: true };
 }

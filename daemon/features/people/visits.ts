@@ -13,7 +13,7 @@ import type { QueueName, UserId } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
 import { maxVisitHours, maxVisits, visitDigits } from "#domain/people/visit.ts";
 import type { Queue } from "#domain/printers/printing.ts";
-import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { Fault } from "#runtime/faults.ts";
 import { newSalt, type Random, uuidv7 } from "#runtime/random.ts";
@@ -148,8 +148,8 @@ export class Visits {
         digits,
         session,
       });
-      if (!isRefusal(outcome) || outcome.refused !== "code-refused") return outcome;
-      digits = Number(outcome.with?.["digits"] ?? digits);
+      if (!isRefusedAs(outcome, "code-refused")) return outcome;
+      digits = outcome.with.digits;
     }
     throw new Fault("overloaded", "no free code was drawn", { retry: "now" });
   }

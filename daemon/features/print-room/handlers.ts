@@ -57,7 +57,7 @@ export const handlers: Handlers<typeof routes, PrintRoomContext> = {
     const job = placed.refused === "rule-approval-needed" && findLiveJob(core, body.job);
     if (!job) return placed;
     const print = {
-      printer: placed.with?.["printer"] as PrinterName,
+      printer: placed.with?.printer as PrinterName,
       ticket: { ...job.ticket, copies: body.copies },
     };
     return (await requestApproval(core.accounting, { job: job.id, ...print, by })) ?? afterRequest(placed);

@@ -211,9 +211,9 @@ function buildAttemptEntry(
   const { id, at, job: jobId, printer, refusal, reason } = row;
   const job = jobId && context.accounting.query({ name: "job", id: jobId });
   const jobRecord = job ?? (jobId && context.books.endedJob(jobId as JobId));
-  const shortfall = Number(refusal?.with?.["missing"] ?? 0);
+  const shortfall = missingCreditOf(refusal) ?? 0;
   const explanation =
-    refusal?.refused === "account-limit-reached" && !refusal.with?.["lent"] && shortfall > 0
+    shortfall > 0
       ? describeShortfall(context, language, shortfall)
       : refusal
         ? refusalSentence(language, refusal, context.currency)

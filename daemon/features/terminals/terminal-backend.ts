@@ -150,7 +150,7 @@ export function createTerminalService({
       const user = accounting.query({ name: "user", id });
       return user
         ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place))
-        : { refused: "sign-in-failed" };
+        : refuse("sign-in-failed");
     },
     // Lists the held jobs that the user owns or that are shared with the user. A PIN-protected job is listed
     // with its `pin` field only while the job is still locked at this box.

@@ -12,7 +12,7 @@ import {
   missingCreditOf,
 } from "#domain/jobs/release-step.ts";
 import type { LongWork } from "#domain/long-work.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusal, lacksApproval, type Refusal } from "#domain/refusal.ts";
 import type { PriceAnswer, PriceQuery } from "#terminals/job-selection.ts";
 
 /** `findObstacle` returns what only this box knows against a job: that it needs its PIN, or has lost its document. */
@@ -99,12 +99,10 @@ function toPriceAnswer(explanation: Explanation): PriceAnswer {
   const { quote, credit, isCounted, ways } = explanation;
   const refusal = certainRefusalOf(explanation);
   const canBePaid = missingCreditOf(refusal) !== undefined && credit !== undefined;
-  const missing = refusal?.with?.["here"] === undefined ? undefined : missingCreditOf(refusal);
-  const black = refusal?.refused.startsWith("rule-approv")
-    ? ways.find(({ way }) => way === "black")
-    : undefined;
+  const missing = refusal?.with?.here === undefined ? undefined : missingCreditOf(refusal);
+  const black = ways.find(({ way }) => way === "black");
   const shownRefusal =
-    refusal && black ? { ...refusal, with: { ...refusal.with, inBlack: black.quote.total } } : refusal;
+    refusal && black && lacksApproval(refusal) ? addFacts(refusal, { inBlack: black.quote.total }) : refusal;
   return {
     answer: quote && (!refusal || canBePaid) ? quote : (shownRefusal as Refusal),
     ...defined({ credit, missing, isCounted }),

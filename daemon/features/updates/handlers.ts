@@ -40,7 +40,7 @@ export const handlers: Handlers<typeof routes, UpdatesContext> = {
   "POST /api/v1/update": async ({ updates, log }, { document, by }) => {
     const outcome = await updates.take(document);
     if (isRefusal(outcome))
-      log.warn("an update was refused", { by: by.name, why: outcome.with?.["detail"] ?? outcome.refused });
+      log.warn("an update was refused", { by: by.name, why: outcome.with?.detail ?? outcome.refused });
     else log.info("an update is installed", { by: by.name, version: outcome.version });
     return isRefusal(outcome) ? outcome : toReleaseView(outcome);
   },

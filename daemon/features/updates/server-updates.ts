@@ -69,7 +69,7 @@ export async function checkForServerUpdate({
     if (isRefusal(outcome))
       log.warn("the update of the site's server was refused", {
         from,
-        why: outcome.with?.["detail"] ?? outcome.refused,
+        why: outcome.with?.detail ?? outcome.refused,
       });
     else log.info("an update of the site's server is installed", { from, version: outcome.version });
   } finally {

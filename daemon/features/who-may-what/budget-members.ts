@@ -172,6 +172,6 @@ export async function setMember(
   // decided like any other, so that its refusals are the same.
   const member = person && (isKnown || person.login === normalizeLogin(login)) ? person.id : nobody;
   const outcome = await core.accounting.execute({ name: "set-budget-member", owner, member, ...change });
-  if (isRefusal(outcome)) return outcome.with?.["kind"] === "user" ? noSuchUser(login) : outcome;
+  if (isRefusal(outcome)) return outcome.with?.kind === "user" ? noSuchUser(login) : outcome;
   return isKnown && change.isMember ? { ...outcome, ...userNameOf(core, { user: member, login }) } : outcome;
 }

@@ -5,7 +5,7 @@ import type { Core } from "#core.ts";
 import type { LargeAct } from "#domain/access/approval.ts";
 import { defined } from "#domain/defined.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import type { RefusalWith } from "#domain/refusal.ts";
 import { sumAll } from "#domain/sum.ts";
 
 export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule" | "subject"> {
@@ -16,9 +16,9 @@ export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "
 }
 
 /** Describes a request by the command that was refused for lack of approval (`daemon/domain/access/safeguards.ts`). */
-export function sizeOfRefusedCommand(refusal: Refusal): ActSize {
-  const { given, ...facts } = refusal.with as Pick<ActSize, "kind" | "user" | "subject"> & { given: number };
-  return { ...facts, people: facts.user === undefined ? 0 : 1, amount: money(given) };
+export function sizeOfRefusedCommand(refusal: RefusalWith<"approval-separate">): ActSize {
+  const { given, ...facts } = refusal.with;
+  return { ...facts, people: facts.user === undefined ? 0 : 1, amount: given };
 }
 
 export const creditSize = (amount: Money, people = 1): ActSize => ({

@@ -11,7 +11,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { isPool } from "#domain/printers/pool.ts";
 import { isPaused, type Queue } from "#domain/printers/printing.ts";
 import { listCauses } from "#domain/printers/state-reasons.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { type DocumentCode, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
@@ -299,7 +299,9 @@ export class Arrivals {
   }
 
   #toProblem({ refused: problem, with: exceeds }: Refusal): Pick<JobDocument, "problem" | "exceeds"> {
-    return problem === "document-too-large" && exceeds ? { problem, exceeds } : { problem };
+    return problem === "document-too-large" && exceeds
+      ? { problem, exceeds }
+      : { problem: problem as DocumentCode };
   }
 
   /** A printer's code that no account has is the printer's business, and is stored nowhere. */
@@ -339,7 +341,7 @@ export class Arrivals {
       } catch (error) {
         const isTransient = isFault(error) && error.retry !== "never";
         if (isTransient && !this.#stopped) await this.#deps.clock.sleep(retryDelayMs);
-        else if (isFault(error, "data-damaged")) return { refused: "document-damaged" };
+        else if (isFault(error, "data-damaged")) return refuse("document-damaged");
         else throw error;
       }
     }

@@ -12,7 +12,7 @@ import { isLastingRefusal } from "#domain/jobs/print-end.ts";
 import { approvedAt } from "#domain/limits/print-approval.ts";
 import { isPool } from "#domain/printers/pool.ts";
 import { displayName } from "#domain/printers/printing.ts";
-import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { isRefusedAs, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import {
   type AutoPrintDeps,
   isHeldAsDuplicate,
@@ -51,7 +51,7 @@ export function findUntoldQuestion(deps: QuestionDeps, job: Job, isUnderWay = fa
   const causes = causesOfQuestion(job.question);
   if (causes.some((cause) => cause !== "printer-unreachable"))
     return toUnprintedQuestion({
-      printer: String(job.question?.with?.["printer"]),
+      printer: String(job.question?.with?.printer),
       causes,
       resentBy: "owner",
     });
@@ -88,9 +88,9 @@ export async function findOptionalQuestion(
   if (!windows || !sender.user || asked || attempt > 0) return undefined;
   const question = accounting.query({ name: "optional-question", job: id });
   if (!question || !(await windows.isOpen(sender.user))) return undefined;
-  if (question.refused !== "rule-suggests") return question;
-  const { printer, ...facts } = question.with ?? {};
-  if (pools?.isWorking(printer as PrinterName) === false) return undefined;
+  if (!isRefusedAs(question, "rule-suggests")) return question;
+  const { printer, ...facts } = question.with;
+  if (printer && pools?.isWorking(printer) === false) return undefined;
   return refuse("rule-suggests", { ...facts, until: clock.now() + suggestionWaitMs });
 }
 

@@ -81,7 +81,7 @@ async function recordRefusal(
 ): Promise<void> {
   const { accounting, clock, log } = deps;
   // A job that nobody stands at is left waiting by a price that a cut has raised, so its owner must learn why.
-  const waitsForYes = by.kind === "box" && refusal.with?.["cutOff"] !== undefined;
+  const waitsForYes = by.kind === "box" && refusal.with?.cutOff !== undefined;
   if (transientRefusals.has(refusal.refused) && !waitsForYes) return;
   const recorded = accounting
     .execute({ name: "record-refusal", job, printer, refusal, by })

@@ -94,7 +94,7 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   const isFinal =
     !isRefusal(outcome) ||
     (view.stamp.again === true &&
-      outcome.with?.["recall"] === undefined &&
+      outcome.with?.recall === undefined &&
       command.name !== "reserve" &&
       command.name !== "refund" &&
       command.name !== "move-charge");

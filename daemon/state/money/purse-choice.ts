@@ -22,7 +22,7 @@ import {
   noActivity,
 } from "#domain/people/organisational-unit.ts";
 import { isPayingVisitor, type User } from "#domain/people/user.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { oneFact, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { groupsOf } from "../people/groups.ts";
 import { keys } from "../storage/keys.ts";
@@ -77,7 +77,9 @@ export function choosePurse(view: KeyReader, user: User, request: PurseRequest):
   }
   const isAllowed =
     chosen === "credit" ? preset.allowsCredit : findPresetPurse(view, user, undefined).purse === chosen;
-  return isAllowed ? { ...choice, purse: chosen } : refuse("purse-not-allowed", { [chosen]: 1 });
+  return isAllowed
+    ? { ...choice, purse: chosen }
+    : refuse("purse-not-allowed", chosen === "credit" ? { credit: 1 } : { establishment: 1 });
 }
 
 /** Like `choosePurse`, for what cannot be refused any more: a choice that the user does not have is ignored. */
@@ -151,7 +153,7 @@ export function checkNamedAccount(view: KeyReader, user: User, named: NamedAccou
 /** An account of other people is refused like an unknown one, so that nobody learns a title by trying codes. */
 function findTypedAccount(view: KeyReader, user: User, typed: string): FoundAccount {
   const because = (reason: "unknown" | "ambiguous" | "isClosed") => ({
-    refusal: refuse("purse-not-allowed", { account: typed, typed: 1, [reason]: 1 }),
+    refusal: refuse("purse-not-allowed", { account: typed, typed: 1, ...oneFact(reason, 1) }),
   });
   const meanings = listMeanings(view, user, typed);
   if (meanings.length > maxMeanings) return because("ambiguous");

@@ -3,10 +3,10 @@
 
 import { withSpendable } from "#domain/boxes/cut-plan.ts";
 import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
-import { type AccountId, userAccount } from "#domain/ids.ts";
+import { userAccount } from "#domain/ids.ts";
 import type { Account, UsableAmount } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import { lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
+import { addFacts, lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
 import type { PricedPages } from "../prices/pricing.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -67,13 +67,12 @@ export function nameCutOffLimit(
   refusal: Refusal,
   priced: PricedPages | undefined,
 ): Refusal {
-  if (!state.isAlone || !priced || !lacksMoney(refusal) || !refusal.with?.["account"]) return refusal;
-  if (!state.get(keys.account(refusal.with?.["account"] as AccountId))?.limited) return refuse("box-cut-off");
+  if (!state.isAlone || !priced || !lacksMoney(refusal) || !refusal.with.account) return refusal;
+  if (!state.get(keys.account(refusal.with.account))?.limited) return refuse("box-cut-off");
   return withSpendableHere(refusal, priced);
 }
 
 export function withSpendableHere(refusal: Refusal, priced: PricedPages): Refusal {
-  if (!lacksMoney(refusal)) return refusal;
-  const here = Math.max(0, priced.quote.total - Number(refusal.with?.["missing"]));
-  return { ...refusal, with: { ...refusal.with, here } };
+  if (!lacksMoney(refusal) || refusal.with.missing === undefined) return refusal;
+  return addFacts(refusal, { here: money(Math.max(0, priced.quote.total - refusal.with.missing)) });
 }

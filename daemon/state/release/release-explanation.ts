@@ -20,7 +20,7 @@ import { type Account, fundsOf, openAccount } from "#domain/money/account.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { countingOf } from "#domain/printers/printing.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { decideRelease, findOpenQuestion, type ReleaseRequest } from "../decide/jobs/release-decision.ts";
 import { bookSettlement } from "../decide/jobs/settle.ts";
 import { quotaLimitsFor } from "../limits/remaining-quota.ts";
@@ -215,8 +215,8 @@ export class Rehearsal {
     if (!isRefusal(outcome))
       return { ...found, ...defined({ refusal: checkCutOffBound(this.#state, outcome.priced) }) };
     // A cut keeps offered pages away. The higher price is the one to show, and a release names it.
-    if (outcome.refused === "price-changed" && release.shown === undefined)
-      return this.#decide(view, { ...release, shown: money(Number(outcome.with?.["total"])) });
+    if (isRefusedAs(outcome, "price-changed") && release.shown === undefined)
+      return this.#decide(view, { ...release, shown: outcome.with.total });
     return { ...found, refusal: nameCutOffLimit(this.#state, outcome, found.priced) };
   }
 
@@ -298,7 +298,7 @@ function isRefusedWhoeverPays(view: View, { priced, refusal }: ReleaseFindings):
   // A budget implies its activity, whose quota such a rule reads.
   if (readRuleBook(view)?.rules.some(({ when }) => testsQuota(when))) return false;
   if (!priced) return refusal?.refused !== "purse-not-allowed";
-  const isOwnQuota = refusal?.refused === "quota-reached" && refusal.with?.["owner"] === "user";
+  const isOwnQuota = isRefusedAs(refusal, "quota-reached") && refusal.with.owner === "user";
   return isOwnQuota && !priced.planned && !view.isAlone;
 }
 

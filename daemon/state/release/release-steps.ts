@@ -12,7 +12,7 @@ import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";
 import type { User } from "#domain/people/user.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { addFacts, isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { termKindOf } from "#domain/term-kind.ts";
 import type { PricedJob, RuledPrint } from "../decide/jobs/payer-and-print-checks.ts";
 import { describeShare, quotaAccountOf, quotaLimitsFor, unspentOf } from "../limits/remaining-quota.ts";
@@ -61,7 +61,7 @@ export function listSteps(
   ].sort((a, b) => stepTopics.indexOf(a.topic) - stepTopics.indexOf(b.topic));
 }
 
-const pass = (topic: StepTopic, code: PassedStepCode, facts?: Refusal["with"]): ReleaseStep => ({
+const pass = (topic: StepTopic, code: PassedStepCode, facts?: ReleaseStep["with"]): ReleaseStep => ({
   topic,
   outcome: "passed",
   code,
@@ -111,12 +111,12 @@ function describeRights(view: View, { user, printer, queue, quote }: RuledPrint)
 
 /** Adds to the refusal by a `never` one of the person's groups that says yes, as the fact `over`. */
 function nameOverruledGroup(view: View, { user, printer }: RuledPrint, refusal: Refusal): Refusal {
-  if (!refusal.with?.["never"]) return refusal;
-  const needed = refusal.with?.["function"] === "print" ? "print" : "print-color";
+  if (!isRefusedAs(refusal, "right-missing") || !refusal.with.never) return refusal;
+  const needed = refusal.with.function === "print" ? "print" : "print-color";
   const over = groupsOf(view, user)
     .map((group) => judgeStoredRight(view, [group], needed, printer))
     .find(({ allowed, group = defaultRightsGroup }) => allowed && group !== defaultRightsGroup)?.group;
-  return { ...refusal, with: { ...refusal.with, ...defined({ over }) } };
+  return addFacts(refusal, defined({ over }));
 }
 
 function describeQuotas(view: View, { payer, activity, quote }: PricedJob): readonly ReleaseStep[] {

@@ -9,8 +9,7 @@ import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { isShortage } from "#domain/jobs/release-step.ts";
 import { budgetOwnerOf, isSameBudget } from "#domain/limits/purse.ts";
 import { encodeRuleEffect, isRuledAlike, purseOfEffect } from "#domain/limits/rule-effect.ts";
-import { money } from "#domain/money/money.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs } from "#domain/refusal.ts";
 import { placeCharges } from "#words/place-usage.ts";
 import type { ActivitySearch } from "../activity-search.ts";
 import type { ConfirmedJob, JobAnswer } from "../confirmed-job.ts";
@@ -145,14 +144,9 @@ type Terms = Pick<StateNamed<"price-changed">, "total" | "effect" | "cutOff">;
 
 /** Returns the new price and rule effect, if a release was refused because one of them has changed. */
 function changedTermsOf(problem: Problem): Terms | undefined {
-  const { total, effect, cutOff } =
-    ("refused" in problem && problem.refused === "price-changed" && problem.with) || {};
-  if (typeof total !== "number" || !Number.isSafeInteger(total)) return undefined;
-  return {
-    total: money(total),
-    ...(typeof effect === "string" ? { effect } : {}),
-    ...(cutOff ? { cutOff: true } : {}),
-  };
+  if (!isRefusedAs(problem, "price-changed")) return undefined;
+  const { total, effect, cutOff } = problem.with;
+  return { total, ...defined({ effect }), ...(cutOff ? { cutOff: true } : {}) };
 }
 
 /** Whether only the payer is new, and it is the activity that the user has just chosen, or nobody is charged. */
@@ -177,11 +171,11 @@ function questionOf(
   { job }: ConfirmedJob,
 ): Pick<StateNamed<"question">, "text" | "activities" | "field"> | undefined {
   if (!("refused" in problem)) return undefined;
-  if (problem.refused === "rule-asks") return { text: String(problem.with?.["message"] ?? "") };
-  if (problem.refused === "job-field-needed") {
-    const field = String(problem.with?.["field"] ?? "");
+  if (isRefusedAs(problem, "rule-asks")) return { text: problem.with.message ?? "" };
+  if (isRefusedAs(problem, "job-field-needed")) {
+    const { name, field } = problem.with;
     return {
-      text: String(problem.with?.["name"] ?? ""),
+      text: name,
       field,
       activities: searchActivities(turn, job, { search: "", from: 0, field }),
     };

@@ -3,7 +3,7 @@
 import { currencyUnit, type Money, roundUpTo } from "#domain/money/money.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import { type CoinValues, type CopyOffer, maxCoinsPerHopper } from "#domain/printers/copy-offer.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { isRefusedAs, type Refusal } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { Key } from "../en.ts";
 import { nameUsualSize } from "../place-wording.ts";
@@ -127,11 +127,9 @@ export function missingSentence(
 
 /** Returns "Insert 0.20" if that is all that keeps a visitor's print from starting. */
 export function insertSentence(words: CopyWording, screen: VisitorScreen): string | undefined {
-  const problem = screen.problem && "refused" in screen.problem ? screen.problem : undefined;
-  const missing = problem?.refused === "account-limit-reached" ? problem.with?.["missing"] : undefined;
-  return screen.slot && typeof missing === "number"
-    ? missingSentence(words, screen, missing as Money)
-    : undefined;
+  const { problem } = screen;
+  const missing = isRefusedAs(problem, "account-limit-reached") ? problem.with.missing : undefined;
+  return screen.slot && missing !== undefined ? missingSentence(words, screen, missing) : undefined;
 }
 
 /** Says whether the hoppers can return any rest, only a part of it, or nothing. What they cannot is a voucher. */

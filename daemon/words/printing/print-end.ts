@@ -17,15 +17,15 @@ export function endCausesSentence(
 
 /** Says that nothing came out, why, and what happens next. Undefined if the question is about something else. */
 export function unprintedSentence(language: Language, { refused, with: facts }: Refusal): string | undefined {
-  const causes = splitCauses(facts?.["causes"]);
+  const causes = splitCauses(facts?.causes);
   const reasons = causesSentence(language, causes);
   if (reasons === "") return undefined;
-  const printer = facts?.["printer"];
+  const printer = facts?.printer;
   const outcome =
     printer === undefined
       ? say(language, "end.not-printed", { reasons })
       : say(language, "end.not-printed.at", { printer, reasons });
-  if (facts?.["printRoom"]) return outcome;
+  if (facts?.printRoom) return outcome;
   if (refused === "pool-stopped") return `${outcome} ${say(language, "end.next.retry")}`;
   return `${outcome} ${say(language, isLastingRefusal(causes) ? "end.next.elsewhere" : "end.next.again")}`;
 }

@@ -5,7 +5,6 @@ import type { Quote } from "#domain/jobs/charges/price.ts";
 import type { ReleaseChange, ReleaseStep, WayOut } from "#domain/jobs/release-step.ts";
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { money } from "#domain/money/money.ts";
-import { refuse } from "#domain/refusal.ts";
 import { formatIsoDay, formatMoney } from "../format.ts";
 import { purseLabel } from "../money/purses.ts";
 import { refusalSentence } from "../problems/refusal-sentence.ts";
@@ -20,7 +19,7 @@ export function stepSentence(language: Language, step: ReleaseStep, currency: st
   const key = `step.${step.code}`;
   const [own] = [`${key}.${variantOf(step.code, facts)}`, key].filter(isKey);
   if (step.outcome !== "passed" && (own === undefined || step.with === undefined))
-    return refusalSentence(language, refuse(step.code, step.with), currency, zone);
+    return refusalSentence(language, { refused: step.code, with: facts }, currency, zone);
   const sentence = fill(language, own ?? "fault.bug", values);
   return facts["over"] === undefined
     ? sentence

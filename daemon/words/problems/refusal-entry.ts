@@ -1,6 +1,11 @@
 // What the table of refusals says of one code: its IPP status, its HTTP status and its messages.
-import type { RefusalCode } from "#domain/refusal.ts";
+import type { Money } from "#domain/money/money.ts";
+import type { AnyFacts, FactName, RefusalCode } from "#domain/refusal.ts";
+import type { Flag, RefusalFacts } from "#domain/refusal-facts.ts";
 import type { Key } from "../en.ts";
+
+/** The facts from which a message is chosen. `isEmpty` is added for a budget that has nothing left. */
+export type SentenceFacts = AnyFacts & { readonly isEmpty?: Flag };
 
 export interface RefusalEntry {
   /**
@@ -18,7 +23,7 @@ export interface RefusalEntry {
    * contains. The first message for which the refusal has all those values is used. The last message needs no
    * values.
    */
-  readonly sentences: readonly { readonly needs: readonly string[]; readonly key: Key }[];
+  readonly sentences: readonly { readonly needs: readonly (keyof SentenceFacts)[]; readonly key: Key }[];
 }
 
 export const ippStatuses = {
@@ -49,22 +54,38 @@ export const ippStatuses = {
 export type IppStatus = keyof typeof ippStatuses;
 
 /** A refusal as the table states it. */
-export interface RefusalRule extends Omit<RefusalEntry, "sentences"> {
+interface RefusalRule<Fact> extends Omit<RefusalEntry, "sentences"> {
   /**
    * Additional messages for the refusal, most detailed first. Each property name is the suffix of a message's
-   * translation key. Its value lists the placeholders that the message needs.
+   * translation key. Its value lists the facts that the message needs.
    */
-  readonly more?: Readonly<Record<string, readonly string[]>>;
+  readonly more?: Readonly<Record<string, readonly Fact[]>>;
 }
 
+/** The facts that a message may need. A name that is shown as money must be money for this code too. */
+type Showable<Facts> =
+  | "isEmpty"
+  | {
+      [Name in keyof Facts]-?: Name extends FactName<Money>
+        ? Facts[Name] extends Money | undefined
+          ? Name
+          : never
+        : Name;
+    }[keyof Facts];
+
+export type RefusalRules = { readonly [Code in RefusalCode]: RefusalRule<Showable<RefusalFacts[Code]>> };
+
 /** Completes each rule with the keys of its messages, which follow from its code. */
-export function defineRefusals(rules: Record<RefusalCode, RefusalRule>): Record<RefusalCode, RefusalEntry> {
+export function defineRefusals(rules: RefusalRules): Record<RefusalCode, RefusalEntry> {
   const codes = Object.keys(rules) as RefusalCode[];
   const entries = codes.map((code) => [code, toEntry(code, rules[code])]);
   return Object.fromEntries(entries);
 }
 
-function toEntry(code: RefusalCode, { more = {}, ...statuses }: RefusalRule): RefusalEntry {
+function toEntry(
+  code: RefusalCode,
+  { more = {}, ...statuses }: RefusalRule<keyof SentenceFacts>,
+): RefusalEntry {
   const detailed = Object.entries(more).map(([suffix, needs]) => ({
     needs,
     key: `refused.${code}.${suffix}` as Key,

@@ -1,6 +1,7 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
 import { type Money, money } from "#domain/money/money.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import type { AnyFacts, FactName, Refusal } from "#domain/refusal.ts";
+import type { Flag } from "#domain/refusal-facts.ts";
 import { formatBytes, formatCount, formatDate, formatIsoDay, formatMoney, formatTime } from "../format.ts";
 import { unprintedSentence } from "../printing/print-end.ts";
 import { joinConditions } from "../printing/rule-conditions.ts";
@@ -10,6 +11,7 @@ import { wayRoundSentence } from "../printing/ways-round.ts";
 import { reasonSentence } from "../reasons.ts";
 import { fill, isKey, type Language, type PlaceholderValue } from "../say.ts";
 import { explainConnectionLine } from "./connection-failure.ts";
+import type { SentenceFacts } from "./refusal-entry.ts";
 import { refusals } from "./refusals.ts";
 
 /**
@@ -25,14 +27,17 @@ export function refusalSentence(
   if (unprinted !== undefined) return unprinted;
   const facts = toFacts(refusal);
   // A failed connection has the same sentences in every refusal, unless the refusal carries them as its remedy.
-  const connection = explainConnectionLine(language, String(facts["told"]));
-  if (connection !== undefined && facts["remedy"] === undefined) return connection;
+  const connection = explainConnectionLine(language, String(facts.told));
+  if (connection !== undefined && facts.remedy === undefined) return connection;
   const message = refusals[refusal.refused].sentences.find(({ needs }) =>
     needs.every((name) => (facts[name] ?? "") !== ""),
   );
   const values: Record<string, PlaceholderValue> = {};
   for (const [name, fact] of Object.entries(facts))
-    values[name] = formatFact(language, name, fact, currency, zone);
+    values[name] =
+      typeof fact === "number"
+        ? formatNumber(language, name, fact, currency, zone)
+        : formatString(language, name as keyof AnyFacts, fact, currency);
   // The refusal's `field` and `detail` values are not shown directly. Each selects another translated text,
   // which is inserted instead. The placeholders of that text are filled from the refusal's other values.
   for (const [name, label] of [
@@ -44,103 +49,115 @@ export function refusalSentence(
     values["field"] = values["label"] ?? values["field"] ?? "";
     values["detail"] = String(values["detail"]).replace(/\.$/, "");
   }
-  const counted = facts["afterOthers"] ? `${fill(language, "way.together", values)} ` : "";
+  const counted = facts.afterOthers ? `${fill(language, "way.together", values)} ` : "";
   const sentence = counted + fill(language, message?.key ?? "fault.bug", values);
-  if (refusal.refused === "printer-not-calibrated" && facts["reason"] !== undefined)
-    return `${sentence} ${wayRoundSentence(language, String(facts["reason"]))}`;
-  return refusal.refused === "quota-reached" && facts["renews"] !== undefined
+  if (refusal.refused === "printer-not-calibrated" && facts.reason !== undefined)
+    return `${sentence} ${wayRoundSentence(language, facts.reason)}`;
+  return refusal.refused === "quota-reached" && facts.renews !== undefined
     ? `${sentence} ${fill(language, "way.renews", values)}`
     : sentence;
 }
 
-type Facts = NonNullable<Refusal["with"]>;
-
 /** Adds the count that chooses singular or plural. Where nothing is left, "print fewer pages" is no advice. */
-function toFacts({ refused, with: facts = {} }: Refusal): Facts {
-  if (refused === "budget-reached" && facts["left"] === 0) return { ...facts, isEmpty: 1 };
+function toFacts({ refused, with: facts = {} }: Refusal): SentenceFacts {
+  if (refused === "budget-reached" && facts.left === 0) return { ...facts, isEmpty: 1 };
   if (refused !== "quota-reached") return facts;
   const { pages, color, left, ...others } = facts;
-  if ((pages ?? left) === 0 && others["manager"] === undefined) return others;
+  if ((pages ?? left) === 0 && others.manager === undefined) return others;
   return { ...facts, n: pages ?? color ?? 0 };
 }
 
-/** Facts that choose a sentence without appearing in it. */
-export const selectingFacts: ReadonlySet<string> = new Set([
-  "apple",
-  "out",
-  "archive",
-  "drawing",
-  "ebook",
-  "picture",
-  "recording",
-  "voucher",
-  "shared",
-  "wideRule",
-  "othersWaiting",
-  "ownerOnly",
-  "typed",
-  "unknown",
-  "ambiguous",
-  "isClosed",
-  "full",
-  "parts",
-  "long",
-  "establishment",
-  "gone",
-  "unnamed",
-  "isEmpty",
-  "same",
-  "allowsCredit",
-  "hasOffered",
-  "credit",
-  "cutOff",
-  "noQueue",
-  "purse",
-]);
+/** How each number is written. `digits` have no separators, and `n` stays a number, since it chooses the plural. */
+const numberFormats: {
+  readonly [Name in Exclude<FactName<number>, FactName<Flag>>]: Name extends FactName<Money>
+    ? "money"
+    : "bytes" | "count" | "date" | "digits" | "plural" | "time";
+} = {
+  balance: "money",
+  debt: "money",
+  given: "money",
+  here: "money",
+  inBlack: "money",
+  left: "money",
+  lent: "money",
+  missing: "money",
+  most: "money",
+  reserved: "money",
+  saved: "money",
+  share: "money",
+  spendable: "money",
+  toRecall: "money",
+  total: "money",
+  limit: "bytes",
+  unpacked: "bytes",
+  maxPages: "count",
+  n: "plural",
+  at: "time",
+  until: "time",
+  day: "date",
+  bitsPerPixel: "digits",
+  color: "digits",
+  colorOrder: "digits",
+  colorSpace: "digits",
+  copy: "digits",
+  digits: "digits",
+  job: "digits",
+  jobs: "digits",
+  megapixels: "digits",
+  name: "digits",
+  number: "digits",
+  page: "digits",
+  pages: "digits",
+  row: "digits",
+  seconds: "digits",
+  squareMetres: "digits",
+  uncharged: "digits",
+};
 
-const moneyFacts: ReadonlySet<string> = new Set([
-  "balance",
-  "debt",
-  "reserved",
-  "here",
-  "left",
-  "lent",
-  "missing",
-  "most",
-  "share",
-  "spendable",
-  "total",
-]);
-
-function formatFact(
+function formatNumber(
   language: Language,
   name: string,
-  fact: string | number,
+  fact: number,
   currency: string,
   zone: string | undefined,
 ): PlaceholderValue {
-  if (typeof fact === "number" && moneyFacts.has(name)) return formatMoney(language, asMoney(fact), currency);
-  if (typeof fact === "number" && (name === "limit" || name === "unpacked"))
-    return formatBytes(language, fact);
-  if (typeof fact === "number" && name === "maxPages") return formatCount(language, fact);
-  if (typeof fact === "number" && name === "until") return formatTime(language, fact, zone);
-  if (typeof fact === "number" && name === "day") return formatDate(language, fact, zone);
-  if (name === "renews" && /^\d+-\d+-\d+$/.test(String(fact))) return formatIsoDay(language, String(fact));
-  if (name === "effect") return effectText(language, String(fact));
+  // A flag has no format, nor has a fact that only another release knows.
+  switch (numberFormats[name as keyof typeof numberFormats] ?? "digits") {
+    case "money":
+      return formatMoney(language, asMoney(fact), currency);
+    case "bytes":
+      return formatBytes(language, fact);
+    case "count":
+      return formatCount(language, fact);
+    case "time":
+      return formatTime(language, fact, zone);
+    case "date":
+      return formatDate(language, fact, zone);
+    case "plural":
+      return fact;
+    case "digits":
+      return String(fact);
+  }
+}
+
+/** A string is shown as it is, unless it is a day, a keyword or an encoded value. */
+function formatString(language: Language, name: keyof AnyFacts, fact: string, currency: string): string {
+  if (name === "renews" && /^\d+-\d+-\d+$/.test(fact)) return formatIsoDay(language, fact);
+  if (name === "effect") return effectText(language, fact);
   if (name === "conditions")
     return joinConditions(
       { language, money: (amount) => formatMoney(language, asMoney(amount), currency) },
-      JSON.parse(String(fact)),
+      JSON.parse(fact),
     );
-  if (name === "resized") return sizeText(language, String(fact));
-  if (name === "reason") return reasonSentence(language, String(fact)) ?? String(fact);
-  const thing = `thing.${String(fact).replaceAll(" ", "-")}`;
+  if (name === "resized") return sizeText(language, fact);
+  if (name === "reason") return reasonSentence(language, fact) ?? fact;
+  const thing = `thing.${fact.replaceAll(" ", "-")}`;
   if (name === "kind" && isKey(thing)) return fill(language, thing, {});
-  const option = `lacks.${String(fact)}`;
+  const option = `lacks.${fact}`;
   if (name === "option" && isKey(option)) return fill(language, option, {});
-  const right = `right.${String(fact)}`;
+  const right = `right.${fact}`;
   if (name === "function" && isKey(right)) return fill(language, right, {});
-  return typeof fact === "number" && name === "n" ? fact : String(fact);
+  return fact;
 }
 
 const asMoney = (amount: number): Money => money(Math.round(amount));

@@ -2,31 +2,31 @@
 // codes.
 import { extraRefusals } from "#domain/code-list.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
-import { defineRefusals, ippStatuses, type RefusalEntry, type RefusalRule } from "./refusal-entry.ts";
+import { defineRefusals, ippStatuses, type RefusalEntry, type RefusalRules } from "./refusal-entry.ts";
 
-const conflict: RefusalRule = { ipp: "client-error-not-possible", http: 409 };
-const forbidden: RefusalRule = { ipp: "client-error-not-authorized", http: 403 };
-const unauthenticated: RefusalRule = { ipp: "client-error-not-authenticated", http: 401 };
-const temporary: RefusalRule = { ipp: "server-error-temporary-error", http: 503 };
-const absent: RefusalRule = { ipp: "client-error-not-found", http: 404 };
-const busy: RefusalRule = { ipp: "server-error-busy", http: 503 };
-const gone: RefusalRule = { ipp: "client-error-not-possible", http: 410 };
-const unusable: RefusalRule = { ipp: "client-error-bad-request", http: 422 };
-const badRequest: RefusalRule = { ipp: "client-error-bad-request", http: 400 };
-const badGateway: RefusalRule = { ipp: "server-error-temporary-error", http: 502 };
-const unavailable: RefusalRule = { ipp: "server-error-service-unavailable", http: 503 };
-const unprintable: RefusalRule = {
+const conflict = { ipp: "client-error-not-possible", http: 409 } as const;
+const forbidden = { ipp: "client-error-not-authorized", http: 403 } as const;
+const unauthenticated = { ipp: "client-error-not-authenticated", http: 401 } as const;
+const temporary = { ipp: "server-error-temporary-error", http: 503 } as const;
+const absent = { ipp: "client-error-not-found", http: 404 } as const;
+const busy = { ipp: "server-error-busy", http: 503 } as const;
+const gone = { ipp: "client-error-not-possible", http: 410 } as const;
+const unusable = { ipp: "client-error-bad-request", http: 422 } as const;
+const badRequest = { ipp: "client-error-bad-request", http: 400 } as const;
+const badGateway = { ipp: "server-error-temporary-error", http: 502 } as const;
+const unavailable = { ipp: "server-error-service-unavailable", http: 503 } as const;
+const unprintable = {
   ipp: "client-error-document-unprintable-error",
   http: 422,
   reason: "document-unprintable-error",
-};
-const notPrintedHere: RefusalRule = {
+} as const;
+const notPrintedHere = {
   ipp: "client-error-document-format-not-supported",
   http: 415,
   reason: "unsupported-document-format",
-};
+} as const;
 
-export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefusals({
+export const refusalRules = {
   ...extraRefusals,
   "account-authorization-failed": {
     ipp: "client-error-account-authorization-failed",
@@ -508,7 +508,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "too-many-addresses": conflict,
   "too-large-to-store": { ...conflict, more: { parts: ["parts"], long: ["long"] } },
   "upgrade-under-way": conflict,
-});
+} as const satisfies RefusalRules;
+
+export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefusals(refusalRules);
 
 /** Returns the IPP status code of a refusal. */
 export const refusalIppStatus = (code: RefusalCode): number => ippStatuses[refusals[code].ipp];

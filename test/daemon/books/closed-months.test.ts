@@ -116,7 +116,8 @@ test("closing a month gives every budget a statement, whose amounts stay the sam
 
 test("accounting months are closed once, in order, and only when over", () => {
   const world = createBudgetSchool();
-  const refused = (facts: Record<string, string>) => refuse("month-not-closable", facts);
+  const refused = (facts: { next?: string; running?: string; old?: string }) =>
+    refuse("month-not-closable", facts);
   assert.deepEqual(close(world, "2026-01"), refused({ running: "2026-01" }));
   assert.deepEqual(close(world, "2016-01"), refused({ old: "2016-01" }));
   close(world, "2025-10");

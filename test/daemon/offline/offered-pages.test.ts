@@ -96,7 +96,7 @@ test("during a network split, a job that exceeds a box's share of the user's fre
     [north, "n1"],
   ] as const) {
     await send(place, id, 12);
-    const question = refuse("price-changed", { total: 1_000, cutOff: 1 });
+    const question = refuse("price-changed", { total: money(1_000), cutOff: 1 });
     assert.deepEqual(await release(place, id, { waits: true }), question);
     assert.deepEqual(await release(place, id, { waits: true, shown: money(0) }), question);
     await finish(place, await release(place, id, { waits: true, shown: money(1_000) }));
@@ -131,7 +131,7 @@ test("an offline box holds a direct-print job whose free pages it cannot reach, 
   await send(south, "s1", 12);
   assert.deepEqual(
     await release(south, "s1", { waits: true, ...unasked(south) }),
-    refuse("price-changed", { total: 1_000, cutOff: 1 }),
+    refuse("price-changed", { total: money(1_000), cutOff: 1 }),
   );
   await south.heal();
   await finish(south, await release(south, "s1"));

@@ -198,7 +198,7 @@ test("only the # key accepts a changed price, and a digit selects from the job l
       new Visitor()
         .card()
         .press("1##")
-        .ends(refuse("price-changed", { total: 300 })),
+        .ends(refuse("price-changed", { total: money(300) })),
       readingMs,
     );
   assert.equal(changed().at, "price-changed");
@@ -212,7 +212,7 @@ test("only the # key accepts a changed price, and a digit selects from the job l
 test("on a keypad, # confirms a rule's prompt, a digit picks a billing code and * leaves the job held", () => {
   const request = (problem: Refusal): Visitor =>
     afterWaiting(new Visitor().card().press("1##").ends(problem), readingMs);
-  const rule = refuse("rule-asks", { message: "More than ten pages?" });
+  const rule = refuse("rule-asks", { total: money(300), message: "More than ten pages?" });
   assert.equal(request(rule).at, "question");
   assert.deepEqual(request(rule).press("1").ordered, ["amelie-job-4"], "a digit is no yes");
   assert.deepEqual(request(rule).press("#").ordered, ["amelie-job-4", "amelie-job-4"]);

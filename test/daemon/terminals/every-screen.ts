@@ -14,17 +14,20 @@ import { refusals } from "#words/problems/refusals.ts";
 
 export const problems: readonly Problem[] = [
   ...(Object.keys(refusals) as RefusalCode[]).flatMap((code) => [
-    refuse(code),
-    refuse(code, {
-      missing: 12_345_678,
-      total: 9_876_543,
-      until: 0,
-      other: "copieur-du-deuxième-étage",
-      kind: "printer",
-      name: "x",
-      field: "copies",
-      detail: "1–999",
-    }),
+    { refused: code },
+    {
+      refused: code,
+      with: {
+        missing: 12_345_678,
+        total: money(9_876_543),
+        until: 0,
+        other: "copieur-du-deuxième-étage",
+        kind: "printer",
+        name: "x",
+        field: "copies",
+        detail: "1–999",
+      },
+    },
   ]),
   ...(Object.keys(faults) as (keyof typeof faults)[]).map((fault) => ({ fault })),
 ];
@@ -180,7 +183,7 @@ export const screens: readonly Screen[] = [
   },
   {
     state: "list",
-    rows: [buildRowView({ refusal: refuse("printer-not-compatible") })],
+    rows: [buildRowView({ refusal: refuse("printer-not-compatible", { name: "hall" }) })],
     jobs: 100,
     unlisted: 900,
     chosen: 100,
@@ -471,6 +474,6 @@ export const screens: readonly Screen[] = [
   {
     state: "countdown",
     seconds: 10,
-    under: { state: "notice", problem: refuse("locked"), jobs: 0, ...sampleHeader },
+    under: { state: "notice", problem: { refused: "locked" }, jobs: 0, ...sampleHeader },
   },
 ];

@@ -72,7 +72,13 @@ test("a free job shows the remaining free pages in place of its price", async ()
 test("automatic release names the job that stays held because of a quota", async () => {
   const service = new MemoryService();
   const quoteAll = service.quoteAll.bind(service);
-  const answer = refuse("quota-reached", { owner: "user", unit: "pages", span: "month", pages: 2 });
+  const answer = refuse("quota-reached", {
+    owner: "user",
+    unit: "pages",
+    span: "month",
+    pages: 2,
+    missing: 1,
+  });
   service.quoteAll = (queries) =>
     mapInSteps(finishAtOnce(quoteAll(queries)).entries(), ([n, each]) =>
       queries[n] && service.held.get(queries[n].job)?.title === "roman" ? { answer } : each,

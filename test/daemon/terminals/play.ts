@@ -12,7 +12,7 @@ import type { IdentityStrength } from "#domain/jobs/job.ts";
 import { parseMoney } from "#domain/money/money.ts";
 import type { ReleaseMode } from "#domain/people/user.ts";
 import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
-import { type RefusalCode, refuse } from "#domain/refusal.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
 import { createTerminal, type TerminalHandle, toTerminalKey } from "#terminals/terminal.ts";
 import { padColumns } from "#terminals/text/cell-text.ts";
 import { drawTextScreen } from "#terminals/text/text-screen.ts";
@@ -119,7 +119,7 @@ class ScriptPlayer {
         [...this.service.held.values()].find(({ title }) => title === name)?.id ?? assert.fail(name),
         facts["pages"] ?? "",
       );
-    else if (noun === "refuse") this.service.refuseNext.push(refuse(name as RefusalCode));
+    else if (noun === "refuse") this.service.refuseNext.push({ refused: name as RefusalCode });
     else this.set(line);
     // Advance the clock a little, because changes are announced after a short delay and answers arrive on
     // later turns of the event loop.

@@ -29,7 +29,8 @@ async function confirmThree(refused?: string) {
   const releases = new Map<string | undefined, TerminalRelease>();
   service.release = async (request) => {
     const title = titles.get(request.job);
-    const released = request.ahead && title === refused ? refuse("rule-asks") : await release(request);
+    const released =
+      request.ahead && title === refused ? refuse("rule-asks", { total: money(0) }) : await release(request);
     if (!isRefusal(released)) releases.set(title, released);
     return released;
   };
@@ -128,7 +129,7 @@ for (const leaves of [true, false])
 test("the owner is told why a reserved document is refused at its turn", async () => {
   const { service, keys, end, look } = await confirmThree();
   await keys("*");
-  service.refuseNext.push(refuse("printer-closed"), refuse("printer-closed"));
+  service.refuseNext.push({ refused: "printer-closed" }, { refused: "printer-closed" });
   await end(1);
   assert.deepEqual(look(), { printing: [], reserved: 0, told: ["b printer-closed", "c printer-closed"] });
 });

@@ -110,7 +110,10 @@ test("a billing code is chosen at a terminal by digit, paging or search, and sav
 /** Hugo answers "ERC" to what his poster of 0.20 is for, and the release then finds these terms. */
 async function answerWithGrant(terms: { total: number; effect: string }) {
   const session = await startSession({}, ["ERC"]);
-  session.service.refuseNext.push(refuse("activity-needed"), refuse("price-changed", terms));
+  session.service.refuseNext.push(
+    refuse("activity-needed"),
+    refuse("price-changed", { ...terms, total: money(terms.total) }),
+  );
   await session.keys("##1");
   return { ...session, listEffects: () => session.service.asked.map(({ effect }) => effect) };
 }

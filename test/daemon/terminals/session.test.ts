@@ -213,7 +213,7 @@ test("a key pressed during the sign-out countdown only extends the session", () 
 
 test("at a terminal with two printers, a job goes to the one that supports it", () => {
   const life = startSessionWithCard("card-amelie", ({ printer }) =>
-    printer === "mono" ? refuse("printer-not-compatible") : priceOf(200),
+    printer === "mono" ? refuse("printer-not-compatible", { name: printer }) : priceOf(200),
   );
   press(life, "1", "enter", "enter");
   const order = life.asked.at(-1);
@@ -222,7 +222,7 @@ test("at a terminal with two printers, a job goes to the one that supports it", 
 
 test("a job that none of the terminal's printers supports is not sent, and shows why", () => {
   const life = startSessionWithCard("card-amelie", () =>
-    refuse("printer-not-compatible", { other: "plotter" }),
+    refuse("printer-not-compatible", { name: "hall", other: "plotter" }),
   );
   press(life, "0", "enter", "enter");
   const screen = buildScreen(life.session, life.now);

@@ -187,7 +187,9 @@ export class TerminalSimulation {
       problem:
         variant % 3 === 0
           ? { fault: "store-unavailable" }
-          : refuse(variant % 3 === 1 ? "sign-in-failed" : "locked", { until: 0 }),
+          : variant % 3 === 1
+            ? refuse("sign-in-failed")
+            : refuse("locked", { until: 0 }),
     };
     if (effect.name === "release") return this.#printed(effect, variant, index < 0);
     if (variant % 4 === 0) return void this.receive(bad);
@@ -227,7 +229,7 @@ export class TerminalSimulation {
               answer: ask.job.endsWith(`-${lockedJobIndex}`)
                 ? refuse("document-password-error")
                 : variant % 7 === 0 || (place + variant) % 5 === 0
-                  ? refuse("printer-not-compatible")
+                  ? refuse("printer-not-compatible", { name: "hall" })
                   : priceOf(100 + (variant % 3) * 50),
             }),
           ),
@@ -261,7 +263,11 @@ export class TerminalSimulation {
     if (how % 8 === 1) return void this.receive({ name: "progress", id, progress: jam });
     if (!again) this.live.delete(order.job);
     if (how % 8 === 2)
-      return void this.receive({ name: "failed", id, problem: refuse("price-changed", { total: 777 }) });
+      return void this.receive({
+        name: "failed",
+        id,
+        problem: refuse("price-changed", { total: money(777) }),
+      });
     if (how % 8 === 3) return void this.receive({ name: "failed", id, problem: { fault: "printer-failed" } });
     const settled = {
       charged: money(100),

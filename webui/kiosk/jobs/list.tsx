@@ -48,7 +48,7 @@ export function JobListScreen({ screen, services }: ListProps<ListState>) {
   const ordered = offer(...(screen.order?.rows ?? []));
   const remarks = [...(ordered.length > 0 ? ordered : offer(...rows.filter(isWhollyOffered).slice(0, 1)))];
   // A refusal for lack of money names the amount itself.
-  if (screen.usable && !screen.order?.rows.some(({ refusal }) => refusal?.with?.["account"]))
+  if (screen.usable && !screen.order?.rows.some(({ refusal }) => refusal?.with?.account))
     remarks.unshift(usableSentence(language, screen.usable, money));
   const ownKeys = useListKeys(screen);
   const hasOwnKeys = rows.length > 1 || (list?.pages ?? 1) > 1 || services.length > 0 || screen.payer?.keys;
@@ -189,7 +189,7 @@ function JobRow({ row, badge, isOrdered }: JobRowProps) {
 function describeRow(row: ListRow, { say, facts, price, money, printerName, language }: JobWording): string {
   const { refusal, nearest, stopped } = row;
   if (refusal?.refused === "rule-approval-awaited")
-    return say("print-approval.awaited-from", { approver: String(refusal.with?.["manager"]) });
+    return say("print-approval.awaited-from", { approver: String(refusal.with?.manager) });
   const offeredPages = isWhollyOffered(row) ? 0 : (row.offer?.use.pages ?? 0);
   return [
     row.price === undefined && price(row),

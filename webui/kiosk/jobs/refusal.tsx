@@ -38,14 +38,14 @@ export function RefusalScreen({ screen, remedy, choose, showOptions }: RefusalSc
   const { row, missing, ways = [] } = screen;
   const { refusal, nearest, lock } = row;
   const [reason, ...others] = listWarnings(screen, wording);
-  const renews = refusal?.with?.["renews"];
+  const renews = refusal?.with?.renews;
   return (
     <div className={tiles.body}>
       <div className={tiles.notices}>
         <IconKey icon={IconChevronLeft} label={say("kiosk.back")} act={() => press("*")} />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
         <div className={tiles.told} role="status" tabIndex={0}>
-          {typeof renews === "string" && <CalendarLeaf day={renews} />}
+          {renews !== undefined && <CalendarLeaf day={renews} />}
           <div>
             <p className={tiles.reason}>{reason}</p>
             <Heading quiet>{[title(row.title), facts(row)].filter(Boolean).join(" · ")}</Heading>

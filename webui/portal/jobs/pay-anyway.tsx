@@ -12,7 +12,7 @@ interface Props {
 export function PayAnywayButton({ error, pay }: Props) {
   const { say, money } = useWords();
   const { cutOff, total } = error instanceof Problem && error.code === "price-changed" ? error.with : {};
-  if (cutOff === undefined || typeof total !== "number") return null;
+  if (cutOff === undefined || total === undefined) return null;
   return (
     <Button size="md" variant="default" className="figures" onClick={() => pay(total)}>
       {say("offer.pay-anyway", { total: money(total) })}

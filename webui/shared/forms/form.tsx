@@ -143,7 +143,7 @@ const latestByType: Readonly<Record<string, string>> = {
  */
 export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
   const { route = "", error } = useContext(FormContext).action ?? {};
-  const isRefused = error instanceof Problem && error.with["field"] === (props["data-path"] ?? null);
+  const isRefused = error instanceof Problem && error.with.field === (props["data-path"] ?? null);
   const { say } = useWords();
   const [isHalfTyped, setHalfTyped] = useState(false);
   return (

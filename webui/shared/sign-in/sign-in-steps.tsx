@@ -69,8 +69,8 @@ interface CodeProps {
 /** Repeats the first step, since each attempt needs a new challenge, and answers that with a passkey. */
 const signInByPasskey = (send: CodeProps["send"]): Promise<SessionView> =>
   send({}).catch(async (error: unknown) => {
-    const options = error instanceof Problem ? error.with["passkey"] : undefined;
-    if (typeof options !== "string") throw error;
+    const options = error instanceof Problem ? error.with.passkey : undefined;
+    if (options === undefined) throw error;
     return send({ passkey: await signWithPasskey(JSON.parse(options)) });
   });
 

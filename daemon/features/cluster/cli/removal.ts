@@ -5,7 +5,7 @@ import { promptLine } from "#cli/input.ts";
 import { usageError } from "#cli/usage-error.ts";
 import { findNamedBox, fitsBox } from "#domain/boxes/box-names.ts";
 import type { ClusterBoxView } from "#domain/boxes/cluster-view.ts";
-import { isRefusal } from "#domain/refusal.ts";
+import { isRefusal, isRefusedAs } from "#domain/refusal.ts";
 import { statusAfterRestart } from "./status.ts";
 
 export const removalVerbs = [
@@ -147,8 +147,7 @@ async function fetchBoxes({
 async function findBox(context: Context, name: string): Promise<ClusterBoxView | undefined> {
   const found = findNamedBox((await fetchBoxes(context)).all, name);
   if (!isRefusal(found)) return found;
-  if (found.refused === "box-ambiguous")
-    throw usageError("refused.box-ambiguous.named", { name, names: String(found.with?.["names"]) });
+  if (isRefusedAs(found, "box-ambiguous")) throw usageError("refused.box-ambiguous.named", found.with);
   return undefined;
 }
 

@@ -56,7 +56,7 @@ async function requestRelease(context: Context, { id, price, offer }: JobView, o
     return await request(offer?.cutOff || (activity ?? purse) !== undefined ? undefined : price);
   } catch (error) {
     const { cutOff, total } = (error instanceof ProblemAnswer && error.problem.with) || {};
-    if (!pay || cutOff === undefined || typeof total !== "number") throw error;
+    if (!pay || cutOff === undefined || total === undefined) throw error;
     return request(total);
   }
 }

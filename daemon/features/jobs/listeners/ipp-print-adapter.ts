@@ -9,7 +9,7 @@ import { restIdOf } from "#domain/jobs/job-parts.ts";
 import type { JobReason } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal, type RefusalCode } from "#domain/refusal.ts";
+import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
 import type { IppSubmission, JobView, PrintService } from "#ipp/server/print-service-interface.ts";
 import { separateDocuments } from "#printing/documents/banner-pages.ts";
 import type { DocumentStream } from "#printing/documents/document-stream.ts";
@@ -245,7 +245,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
             ...accounting.query({ name: "jobs" }).filter(({ rest }) => !rest),
             ...intake.freshJobs().filter((job) => !accounting.query({ name: "job", id: job.id })),
           ].map(toJobView),
-    cancel: async (id, by) => (findLiveJob(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
+    cancel: async (id, by) => (findLiveJob(id) ? cancelWhole(id, by) : refuse("job-not-found")),
     change,
     identify,
     get reprints() {

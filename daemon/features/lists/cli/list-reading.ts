@@ -35,8 +35,7 @@ export async function sendList<Answer extends ReadingView>(
   preview: () => Promise<ImportPreview>,
 ): Promise<Answer> {
   const answer = await send().catch((error: unknown) => {
-    if (error instanceof ProblemAnswer && error.problem.with?.["detail"] === "list-no-login")
-      return undefined;
+    if (error instanceof ProblemAnswer && error.problem.with?.detail === "list-no-login") return undefined;
     throw error;
   });
   if (answer && !answer.needsColumns) return answer;

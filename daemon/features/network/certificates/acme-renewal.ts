@@ -212,7 +212,7 @@ export class AcmeOrders {
       now: this.#parts.clock.now(),
     });
     if (isRefusal(bundle))
-      throw new AcmeFailure({ kind: "certificate", detail: String(bundle.with?.["detail"]) }, bundle);
+      throw new AcmeFailure({ kind: "certificate", detail: String(bundle.with?.detail) }, bundle);
     return bundle;
   }
 }

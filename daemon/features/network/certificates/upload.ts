@@ -50,7 +50,7 @@ export async function readUpload(
   const first = await readCertificateFiles(files, options);
   if (isRefusal(first)) return first;
   const second = await readCertificateFiles(files, { ...options, skips: first.keyType });
-  if (isRefusal(second)) return second.with?.["detail"] === "cert-other-key" ? [first] : second;
+  if (isRefusal(second)) return second.with?.detail === "cert-other-key" ? [first] : second;
   return first.keyType === "ec" ? [first, second] : [second, first];
 }
 

@@ -3,7 +3,7 @@
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { TerminalName, UserId } from "#domain/ids.ts";
-import { type Money, zero } from "#domain/money/money.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
 import { tillOf } from "#domain/money/till.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import type { CoinValues, CopyOffer, VisitEnding } from "#domain/printers/copy-offer.ts";
@@ -137,7 +137,7 @@ export class WalkUpPoint implements WalkUpService {
     if (!this.#offer) return refuse("copier-unavailable");
     const missing = (this.#offer.runsOn + 1) * this.#offer.mono - returnableCredit(this.#parts, user.id);
     // Without this, a bystander's empty visit could wait on the screen for the next person's coins.
-    if (missing > 0) return refuse("account-limit-reached", { missing });
+    if (missing > 0) return refuse("account-limit-reached", { missing: money(missing) });
     if (!this.#visit || !this.#hasMoney(this.#visit)) this.#terminal.admit(user);
     return this.#terminal.user() === user.id ? undefined : refuse("terminal-busy");
   }

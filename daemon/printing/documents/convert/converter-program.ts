@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { constants } from "node:os";
 import type { Readable } from "node:stream";
-import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { type DocumentCode, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "#runtime/sandbox.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 
@@ -47,7 +47,7 @@ export async function runConverter(
   args: readonly string[],
   document: HeldDocument,
   { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr, isBackground }: ConverterLimits,
-  codes: Readonly<Record<number, RefusalCode>> = {},
+  codes: Readonly<Record<number, DocumentCode>> = {},
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {
     limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: maxBytes },

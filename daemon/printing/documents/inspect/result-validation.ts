@@ -15,7 +15,7 @@ import { allFinishes } from "#domain/jobs/options/finishings.ts";
 import { isOptionName } from "#domain/jobs/options/print-options.ts";
 import { maxOddSizes, maxPagesWithPlaces, type OddSizeFacts } from "#domain/jobs/paper/odd-sizes.ts";
 import { type PaperSize, paperSizes } from "#domain/jobs/paper/paper-size.ts";
-import { type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import { type DocumentCode, type Refusal, refuse } from "#domain/refusal.ts";
 import { toPjlPaper } from "#printing/printers/drivers/pjl/pjl-paper.ts";
 
 export interface InspectorResult {
@@ -39,7 +39,7 @@ const sides: ReadonlySet<unknown> = new Set<Sides>([
   "two-sided-long-edge",
   "two-sided-short-edge",
 ]);
-const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
+const refusals: ReadonlySet<unknown> = new Set<DocumentCode>([
   "document-damaged",
   "document-dynamic-form",
   "document-empty",
@@ -73,7 +73,7 @@ function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | 
   if (!isObject(value)) return undefined;
   if ("refused" in value)
     return refusals.has(value.refused)
-      ? refuse(value.refused as RefusalCode, parseNumbers(value.with))
+      ? refuse(value.refused as DocumentCode, parseNumbers(value.with))
       : undefined;
   const {
     pages,

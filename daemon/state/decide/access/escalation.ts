@@ -8,7 +8,7 @@ import type { QuotaOwner } from "#domain/limits/quota.ts";
 import { yearlyAmount } from "#domain/money/grant-plan.ts";
 import type { User } from "#domain/people/user.ts";
 import { parseAccount, splitWindowsNames } from "#domain/people/windows-name.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { oneFact, type Refusal, refuse } from "#domain/refusal.ts";
 import type { Command } from "#state/commands.ts";
 import { gainsOfferedPages } from "#state/limits/offering-quotas.ts";
 import { judgeStoredRight, listGroupsWithRights, readRightsOf } from "#state/limits/rights.ts";
@@ -36,7 +36,7 @@ import {
 const notAllowed = refuse("account-authorization-failed");
 /** Each variant has a sentence of its own (`daemon/words/problems/refusals.ts`). */
 const refuseBecause = (reason: "above" | "groups" | "purses" | "scans", name: string): Refusal =>
-  refuse("account-authorization-failed", { [reason]: name });
+  refuse("account-authorization-failed", oneFact(reason, name));
 
 /**
  * Refuses a command, after its decision has written to `view`, if it would let its operator act for somebody

@@ -18,7 +18,10 @@ export function countObserverTakings(
   const before = view.get(keys.taken(view.box));
   const taken = currentTakings(before, now);
   if (taken + amount > takingsLimit)
-    return refuse("box-takes-no-more", { most: dailyTakingsLimit, left: Math.max(0, takingsLimit - taken) });
+    return refuse("box-takes-no-more", {
+      most: dailyTakingsLimit,
+      left: money(Math.max(0, takingsLimit - taken)),
+    });
   view.put(keys.taken(view.box), {
     ...before,
     amount: money(taken + amount),

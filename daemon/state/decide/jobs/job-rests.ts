@@ -12,7 +12,7 @@ import { buildRestTicket, describeResumable, isBreakdown } from "#domain/jobs/jo
 import { countSides, splitIntoBatches } from "#domain/jobs/options/output-order.ts";
 import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Printer } from "#domain/printers/printing.ts";
-import type { Refusal } from "#domain/refusal.ts";
+import { addFacts, type Refusal } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { ownerOfJob } from "../users.ts";
@@ -141,15 +141,12 @@ export function planWithBatches(
 
 /** Adds to the refusal of a rest that cannot be cut the page, and if need be the copy, from which it prints. */
 export function offerToBeginAgain(
-  refusal: Refusal,
+  refusal: Refusal<"printer-not-compatible" | "document-format-not-supported">,
   ticket: Ticket,
   plan: (ticket: Ticket) => PrintWay | MissingFeatures,
 ): Refusal {
   const printsFrom = (copy: number): boolean =>
     !("lacks" in plan({ ...ticket, resumeAt: { page: 1, copy } }));
   if (!ticket.resumeAt || !printsFrom(1)) return refusal;
-  return {
-    ...refusal,
-    with: { ...refusal.with, page: 1, ...(printsFrom(ticket.resumeAt.copy) ? {} : { copy: 1 }) },
-  };
+  return addFacts(refusal, { page: 1, ...(printsFrom(ticket.resumeAt.copy) ? {} : { copy: 1 }) });
 }

@@ -307,7 +307,7 @@ function refuseUnsupportedFeature(
   format: DocumentFormat,
   feature: Feature,
   can: (other: Printer) => boolean,
-): Refusal {
+): Refusal<"printer-not-compatible" | "document-format-not-supported"> {
   const capablePrinter = queue.printers
     .values()
     .map((name) => (name === printer.name ? undefined : view.get(keys.printer(name))))

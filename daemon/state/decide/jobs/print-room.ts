@@ -21,7 +21,15 @@ import { toOfferedField } from "#domain/limits/quota-usage.ts";
 import type { Money } from "#domain/money/money.ts";
 import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
-import { badInput, isRefusal, notFound, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
+import {
+  addFacts,
+  badInput,
+  isRefusal,
+  notFound,
+  type Refusal,
+  type RefusalCode,
+  refuse,
+} from "#domain/refusal.ts";
 import { readRuleBook } from "#state/limits/rule-books.ts";
 import { checkActivityChosen } from "#state/money/purse-choice.ts";
 import { evenPrices, priceOrder } from "#state/prices/order-pricing.ts";
@@ -150,9 +158,9 @@ const refusedAnywhere: readonly RefusalCode[] = [
 
 /** Judges an order as its release will be. It does not name its printer, so it needs the approvals of each. */
 function checkOrder(view: View, owner: User, job: Job): Refusal | undefined {
-  const { facts, problem } = job.document ?? {};
+  const { facts, problem, exceeds } = job.document ?? {};
   const hasColor = facts !== undefined && quoteDocument(facts, job.ticket, evenPrices).impressionsColor > 0;
-  const forbidden = problem ? refuse(problem) : checkOrderNotForbidden(view, owner, hasColor);
+  const forbidden = problem ? refuse(problem, exceeds) : checkOrderNotForbidden(view, owner, hasColor);
   if (forbidden) return forbidden;
   const mayNeedYes = readRuleBook(view)?.rules.some(({ action }) => action.do === "approve");
   const printers = view.get(keys.queue(job.queue))?.printers ?? [];
@@ -162,7 +170,7 @@ function checkOrder(view: View, owner: User, job: Job): Refusal | undefined {
     if (isRefusal(priced)) refusals.push(priced);
     else if (!mayNeedYes) break;
     const unapproved = !isRefusal(priced) && checkApproved(view, job, job.ticket, priced);
-    if (unapproved) return refuse(unapproved.refused, { ...unapproved.with, printer });
+    if (unapproved) return addFacts(unapproved, { printer });
   }
   return refusals.length < printers.length
     ? undefined

@@ -128,7 +128,7 @@ export function allocateBudget(
   if (amount < 0 && missing > 0)
     return refuse("account-limit-reached", {
       account: before.id,
-      missing: Math.min(missing, -amount),
+      missing: money(Math.min(missing, -amount)),
       spendable: spendableCredit(before),
       // Tells the box to recall what is lent, and to try again.
       ...(missing <= before.allowances ? { lent: before.allowances } : {}),
@@ -161,7 +161,7 @@ export function removeBudget(view: View, command: CommandHeader, owner: BudgetOw
   const name = titleOfBudget(view, budget.owner);
   if (reserved > 0) return refuse("budget-in-use", { name, reserved });
   if (balance !== 0)
-    return refuse("budget-in-use", balance > 0 ? { name, balance } : { name, debt: -balance });
+    return refuse("budget-in-use", balance > 0 ? { name, balance } : { name, debt: money(-balance) });
   const group = readTable(view, "group-payers")
     .values()
     .find((each) => namesBudget(each, owner))?.owner.name;

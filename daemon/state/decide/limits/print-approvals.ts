@@ -17,7 +17,7 @@ import {
   type PrintApproval,
 } from "#domain/limits/print-approval.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { type ApprovalRefusal, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import {
   listApprovers,
   maxNotifiedApprovers,
@@ -117,7 +117,7 @@ export function checkApproved(
   job: Job,
   ticket: Ticket,
   priced: PricedJob,
-): Refusal | undefined {
+): ApprovalRefusal | undefined {
   const missing = listMissingApprovals(job, ticket, priced);
   if (missing.length === 0) return undefined;
   const declined = missing.find(({ request }) => request?.state === "declined")?.request;
@@ -128,7 +128,7 @@ export function checkApproved(
   const names = missing.map(({ approver, owner }) => nameApprover(view, approver, owner));
   if (names.includes(undefined)) return refuse("rule-approver-missing");
   // Both refusals have the same facts, because `afterRequest` turns one into the other.
-  const facts = { manager: names.join(", "), ...(view.isAlone ? { cutOff: 1 } : {}) };
+  const facts = { manager: names.join(", "), ...(view.isAlone ? { cutOff: 1 as const } : {}) };
   if (missing.every(({ request }) => request)) return refuse("rule-approval-awaited", facts);
   return countRequests(job) >= maxRequestsPerJob
     ? refuse("rule-approval-declined")

@@ -17,7 +17,7 @@ import { availableCredit, fundsOf, reserve } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
 import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
-import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { badInput, notFound, oneFact, type Refusal, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { withoutEdited } from "#state/fields/field-facts.ts";
 import { quotaFields } from "#state/fields/limits.ts";
@@ -186,7 +186,7 @@ export function refuseQuota(
     unit,
     span: quota.span,
     ...facts,
-    [unit === "amount" ? "left" : unit]: rest,
+    ...(unit === "amount" ? { left: money(rest) } : oneFact(unit, rest)),
     ...(owner.kind === "user" ? {} : { name: unitRecord?.title ?? owner.name }),
     ...(manager ? { manager } : {}),
     ...(isCutOff ? { cutOff: 1 } : {}),

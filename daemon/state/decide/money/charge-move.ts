@@ -23,7 +23,7 @@ import { type CountedUse, noUse, quotaUseOf, toOfferedField } from "#domain/limi
 import { type Account, availableCredit, checkSpendable } from "#domain/money/account.ts";
 import { ownPartOf } from "#domain/money/charge-funding.ts";
 import { type JobRow, type MoneyRow, tallyReportedSides } from "#domain/money/ledger.ts";
-import { type Money, zero } from "#domain/money/money.ts";
+import { type Money, money, zero } from "#domain/money/money.ts";
 import {
   isOwnerless,
   listedLinesOf,
@@ -40,7 +40,7 @@ import {
   unitsOfCharge,
 } from "#domain/money/refund-amount.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
 import { readPurse } from "#state/money/purse-funds.ts";
@@ -216,7 +216,7 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
   const owner = budgetOwnerOf(purse);
   const account = owner && readPurse(view, user.id, purse)?.payable;
   const beyond = account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
-  if (beyond) return refuse(beyond.refused, { ...beyond.with, payer: titleOfBudget(view, owner) });
+  if (beyond) return addFacts(beyond, { payer: titleOfBudget(view, owner) });
   const activity = owner?.kind === "activity" ? owner.name : former;
   const ofUnits =
     activity === undefined || activity === former
@@ -251,7 +251,7 @@ function chargeTarget(command: Command, view: View, source: Source, target: Targ
   const mayOwe = isFirstCharge(source) && purse === "credit";
   if (checkSpendable(funds.payable, total)) {
     const shortfall = refuseShortfall(view, { user, purse, account: funds.payable, total });
-    if (!mayOwe || shortfall.with?.["lent"]) return shortfall;
+    if (!mayOwe || shortfall.with?.lent) return shortfall;
   }
   const funding = {
     id: movedChargeId(command.reservation),
@@ -297,7 +297,7 @@ interface Shortfall {
 /** With `lent`, the box recalls what other boxes hold and tries again. */
 function refuseShortfall(view: View, { user, purse, account, total }: Shortfall): Refusal {
   const owner = budgetOwnerOf(purse);
-  const missing = total - availableCredit(account);
+  const missing = money(total - availableCredit(account));
   return refuse(owner ? "budget-reached" : "account-limit-reached", {
     payer: owner ? titleOfBudget(view, owner) : user.login,
     account: account.id,

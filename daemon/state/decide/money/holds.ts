@@ -21,9 +21,9 @@ import {
   unreserve,
 } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
-import { type Money } from "#domain/money/money.ts";
+import { type Money, money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { describeShare, listShareAccounts } from "#state/limits/remaining-quota.ts";
 import { unitOfBudget } from "#state/money/budgets.ts";
@@ -139,7 +139,7 @@ function holdInPurse(
   const funds = readPurse(view, user.id, purse);
   if (!account || !funds) return refuse("account-closed");
   const refusal = shortfall === "owe" ? undefined : checkFunds(view, user, funds, priced, recalled);
-  if (refusal) return shortfall === "record" && !refusal.with?.["recall"] ? [] : refusal;
+  if (refusal) return shortfall === "record" && !refusal.with?.recall ? [] : refusal;
   for (const each of [funds.payable, ...listShareAccounts(view, user.id, purse)]) {
     const copying = sumSlicesAgainst(each, view.at, !by || by.kind === "user" ? { user: user.id } : {});
     if (shortfall === "refuse" && amount > 0 && copying > 0 && fundsOf(each) - amount < copying)
@@ -163,7 +163,13 @@ function checkFunds(
   if (!owner) return short;
   return (
     checkShare(view, user, { owner, account, amount }, recalled) ??
-    (short && mentionOffer(view, user, priced, refuseBudget(view, user, { owner, account, amount })))
+    (short &&
+      mentionOffer(
+        view,
+        user,
+        priced,
+        refuse("budget-reached", describeShortage(view, user, { owner, account, amount })),
+      ))
   );
 }
 
@@ -193,13 +199,18 @@ interface Shortfall {
 }
 
 /** Refuses what goes beyond a member's share, unless the budget itself has even less left. */
-export function checkShare(view: View, user: User, wanted: Shortfall, recalled?: true): Refusal | undefined {
+export function checkShare(
+  view: View,
+  user: User,
+  wanted: Shortfall,
+  recalled?: true,
+): Refusal<"budget-reached"> | undefined {
   const { owner, account: budget, amount } = wanted;
   const [account] = listShareAccounts(view, user.id, toBudgetName(owner));
   if (!account || amount <= spendableCredit(account)) return undefined;
   if (budget.limited && !budget.lent && fundsOf(budget) < spendableCredit(account)) return undefined;
   // Without `account`, a box neither recalls in vain nor blames a cut.
-  const { account: _id, ...facts } = refuseBudget(view, user, { ...wanted, account }).with ?? {};
+  const { account: _id, ...facts } = describeShortage(view, user, { ...wanted, account });
   const share = describeShare(view, view.today, user.id, toBudgetName(owner));
   if (share && amount > share.left) {
     const { span, left, next: renews } = share;
@@ -208,30 +219,30 @@ export function checkShare(view: View, user: User, wanted: Shortfall, recalled?:
       share: share.amount,
       span,
       left,
-      missing: amount - left,
+      missing: money(amount - left),
       renews,
     });
   }
   if (view.isAlone) return refuse("budget-reached", { ...facts, here: spendableCredit(account) });
-  return refuse("budget-reached", recalled ? facts : { ...facts, recall: account.id });
+  return refuse("budget-reached", { ...facts, ...(!recalled && { recall: account.id }) });
 }
 
-/** Refuses a job that a budget cannot pay. Names the budget and its head, and says if the user may pay instead. */
-function refuseBudget(view: KeyReader, user: User, { owner, account, amount }: Shortfall): Refusal {
+/** Gives the facts of a budget that cannot pay. Names the budget and its head, and says if the user may pay instead. */
+function describeShortage(view: KeyReader, user: User, { owner, account, amount }: Shortfall) {
   const { title = owner.name, manager } = unitOfBudget(view, owner);
   const left = spendableCredit(account);
-  const missing = amount - left + (account.lent ? 0 : (account.owed ?? 0));
-  return refuse("budget-reached", {
+  const missing = money(amount - left + (account.lent ? 0 : (account.owed ?? 0)));
+  return {
     name: title,
     account: account.id,
     left,
     missing,
     ...defined({
       manager: manager && manager !== user.id ? view.get(keys.user(manager))?.name : undefined,
-      allowsCredit: findPresetPurse(view, user, undefined).allowsCredit ? 1 : undefined,
+      allowsCredit: findPresetPurse(view, user, undefined).allowsCredit ? (1 as const) : undefined,
       lent: !account.lent && account.allowances >= missing ? account.allowances : undefined,
     }),
-  });
+  };
 }
 
 /** Adds to a budget's refusal that the user could take offered pages instead. */
@@ -239,7 +250,7 @@ function mentionOffer(
   view: View,
   user: User,
   { activity, choice, quote }: PricedPages,
-  refusal: Refusal,
+  refusal: Refusal<"budget-reached">,
 ): Refusal {
   const counters = choice?.allowsCredit ? listOfferCounters(view, user, activity) : [];
   const counting = counters.filter(({ measure }) => measure !== "color" || quote.impressionsColor > 0);
@@ -247,5 +258,5 @@ function mentionOffer(
     quote.impressions > 0 &&
     counting.length > 0 &&
     counting.every(({ unused, atHand }) => (view.isAlone ? atHand : unused) > 0);
-  return hasOffered ? { ...refusal, with: { ...refusal.with, hasOffered: 1 } } : refusal;
+  return hasOffered ? addFacts(refusal, { hasOffered: 1 }) : refusal;
 }

@@ -149,12 +149,12 @@ function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Re
   const amount = before.balance - after.balance;
   const isLent = missingAfter({ ...after, allowances: money(0) }) <= 0;
   return refuse("account-limit-reached", {
-    missing: Math.min(missing, amount),
-    spendable: Math.max(0, amount - missing),
+    missing: money(Math.min(missing, amount)),
+    spendable: money(Math.max(0, amount - missing)),
     account: before.id,
     ...(isLent ? { lent: before.allowances } : {}),
     // If the overdraft funds part of the allowances, more than the debit must come back.
-    ...(isLent && missing > amount ? { toRecall: missing } : {}),
+    ...(isLent && missing > amount ? { toRecall: money(missing) } : {}),
   });
 }
 

@@ -344,7 +344,7 @@ function payOutCash(
   const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
   if (amount > own)
     return refuse("account-limit-reached", {
-      missing: amount - own,
+      missing: money(amount - own),
       spendable: own,
       account: userAccount(command.user),
     });

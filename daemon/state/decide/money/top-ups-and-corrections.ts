@@ -209,7 +209,7 @@ function takeBackGrant(command: Command<"take-back-grant">, view: View): { balan
   const account = computeCurrentCredit(view, command.user, view.today)?.account;
   const found = account && listRemainingGrants(account).find((grant) => haveSameExpiry(grant, command));
   if (!account || !found || found.amount < amount || account.reserved > 0)
-    return refuse("account-limit-reached", { missing: amount - (found?.amount ?? 0) });
+    return refuse("account-limit-reached", { missing: money(amount - (found?.amount ?? 0)) });
   const rowFields = { grants: [{ amount, next, zone }] };
   return moveCredit({ ...command, amount: money(-amount) }, view, {
     movement: "grant",

@@ -221,7 +221,7 @@ function applyCreditLimit(
   const account = view.get(keys.account(userAccount(id)));
   if (!account) return undefined;
   const after = { ...account, limited, overdraft };
-  const missing = -availableCredit(after);
+  const missing = money(-availableCredit(after));
   if (limited && missing > 0) return refuse("account-limit-reached", { missing, account: account.id });
   view.put(keys.account(account.id), after);
   return undefined;

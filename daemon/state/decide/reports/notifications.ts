@@ -178,7 +178,7 @@ export function notifyOfQuestion(
   if (job) removeQuestionMessages(view, owner, job);
   const { refused: problem, with: facts } = refusal;
   const content = { id, title, problem, ...defined({ facts, job }) };
-  const isAwaited = asksForAnswer(problem) || facts?.["confirmed"] !== undefined;
+  const isAwaited = asksForAnswer(problem) || facts?.confirmed !== undefined;
   (isAwaited ? notifyUserAlways : notifyUser)(view, user, "refused", content);
 }
 

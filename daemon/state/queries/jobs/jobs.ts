@@ -11,7 +11,7 @@ import type { Ticket } from "#domain/jobs/document.ts";
 import { isHeld, type Job, mayRetryInspection } from "#domain/jobs/job.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
 import { findAwaitedPrinter } from "#domain/jobs/job-rerouting.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isTrustedToRelease } from "#state/access/trusted-credentials.ts";
 import { hasAdminRightAt } from "#state/decide/jobs/delegations.ts";
 import { priceRelease } from "#state/decide/jobs/payer-and-print-checks.ts";
@@ -174,12 +174,12 @@ function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: Print
  */
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const stored = state.jobs.job(query.job);
-  if (!stored) return { refused: "job-not-found" };
+  if (!stored) return refuse("job-not-found");
   const job = query.queue ? { ...stored, queue: query.queue } : stored;
   const ticket = query.ticket ?? job.ticket;
   const printers =
     query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];
-  let best: Quote | Refusal = { refused: "no-such-thing", with: { kind: "printer", name: "" } };
+  let best: Quote | Refusal = notFound("printer", "");
   const standIns = findStandIns(state, [job], printers);
   for (const [n, printer] of printers.entries()) {
     // If every printer refuses, the answer is the refusal of the last one.

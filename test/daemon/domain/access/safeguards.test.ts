@@ -13,7 +13,7 @@ test("without re-authentication a browser moves at most 50, and a transfer count
   for (const effects of [[{ moved: -500_001 }], [{ moved: 500_000 }, { given: 1 }]])
     assert.deepEqual(
       checkSafeguards({ lacksProof: true }, effects),
-      refuse("proof-needed", { most: 500_000 }),
+      refuse("proof-needed", { most: money(500_000) }),
     );
 });
 
@@ -39,5 +39,5 @@ test("gifts above the limit, unlimited printing and control over administrators 
     [[{ givesControl: true }], { kind: "administrator", given: 0 }],
     [[{ source: directory, subject: "school" }], { kind: "administrator", given: 0, subject: "school" }],
   ] as const)
-    assert.deepEqual(checkSafeguards(safeguards, effects), refuse("approval-separate", facts));
+    assert.deepEqual(checkSafeguards(safeguards, effects), { refused: "approval-separate", with: facts });
 });

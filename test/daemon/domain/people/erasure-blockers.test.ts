@@ -5,12 +5,11 @@ import { paymentId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { Payment } from "#domain/money/payment.ts";
 import { checkNoOpenMoney, isOpenPayment } from "#domain/people/erasure-blockers.ts";
-import { refuse } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { partial } from "#test/fakes/partial.ts";
 
 test("the smallest debt, credit, reservation, allowance or open payment prevents erasure and is named", () => {
-  const settled = { own: 0, reserved: 0, lent: 0, payments: [] };
+  const settled = { own: money(0), reserved: money(0), lent: money(0), payments: [] };
   const payment = partial<Payment>({
     id: paymentId("1"),
     amount: money(7),
@@ -21,18 +20,21 @@ test("the smallest debt, credit, reservation, allowance or open payment prevents
   assert.equal(checkNoOpenMoney("Ann", settled, 0), undefined);
   for (const [change, facts] of [
     [
-      { own: -1, payments: [payment] },
+      { own: money(-1), payments: [payment] },
       { balance: -1, name: "Ann", debt: 1 },
     ],
     [
-      { own: 1, payments: [payment] },
+      { own: money(1), payments: [payment] },
       { balance: 1, name: "Ann", payment: "QN1", total: 7 },
     ],
-    [{ own: 1 }, { balance: 1 }],
-    [{ reserved: 1 }, { balance: 0, reserved: 1 }],
-    [{ lent: 1 }, { balance: 0, lent: 1 }],
+    [{ own: money(1) }, { balance: 1 }],
+    [{ reserved: money(1) }, { balance: 0, reserved: 1 }],
+    [{ lent: money(1) }, { balance: 0, lent: 1 }],
   ] as const)
-    assert.deepEqual(checkNoOpenMoney("Ann", { ...settled, ...change }, 0), refuse("credit-left", facts));
+    assert.deepEqual(checkNoOpenMoney("Ann", { ...settled, ...change }, 0), {
+      refused: "credit-left",
+      with: facts,
+    });
 });
 
 test("a real payment is open until it times out or is settled, and a test payment never is", () => {

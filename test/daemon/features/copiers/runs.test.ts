@@ -282,7 +282,10 @@ test("the copies of a box that stays off cannot be spent elsewhere, and are char
   await machine.start({ sides: 8, paceMs: 1_000 });
   kill();
   await pass(5 * 60_000);
-  assert.deepEqual(tryRelease(world, sendJob(world, 17)), refuse("credit-at-copier", { total: 12_000 }));
+  assert.deepEqual(
+    tryRelease(world, sendJob(world, 17)),
+    refuse("credit-at-copier", { total: money(12_000) }),
+  );
   restart();
   assert.deepEqual([await booked(), balance()], [[[8, 12_000]], 8_000]);
   assert.ok(!isRefusal(tryRelease(world, sendJob(world, 16))));

@@ -33,7 +33,7 @@ test("a user's activity history suggests a remedy for each refused print while t
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
   const expected: readonly (readonly [Refusal, string | undefined])[] = [
-    [refuse("quota-reached", { owner: "user", unit: "pages", pages: 0, span: "month" }), "quota"],
+    [refuse("quota-reached", { owner: "user", unit: "pages", pages: 0, span: "month", missing: 1 }), "quota"],
     [refuse("right-missing", { function: "print-color", name: "hall", group: "pupils" }), "right"],
     [refuse("rule-refuses", { message: "No posters." }), "rule"],
     [refuse("printer-closed", { name: "hall", opens: "08:00" }), "hours"],

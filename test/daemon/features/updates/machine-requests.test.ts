@@ -121,7 +121,7 @@ test("an installation is asked only for a disk that is large enough and still as
 });
 
 test("while another main box is away, a box may shut down but not install itself", async (t) => {
-  const away = refuse("update-voter-away");
+  const away = refuse("update-voter-away", { names: "north" });
   const { updates, order } = await openBox(t, { checkVoters: async () => away });
   assert.deepEqual(await updates.request(installOn(windows)), away);
   assert.equal(await updates.request({ act: "shut-down" }), undefined);

@@ -130,7 +130,7 @@ test("a job that was refused after its owner had left the terminal leaves them a
   await tellOfConfirmedJob(
     it.box.deps,
     { job, by: { kind: "user", name: "ann" } },
-    refuse("price-changed", { total: 500 }),
+    refuse("price-changed", { total: money(500) }),
   );
   await until("the message", () => listMessages()[0]);
   assert.partialDeepStrictEqual(listMessages(), [{ job, title: "Essay", problem: "price-changed" }]);

@@ -20,7 +20,7 @@ import {
 import { box, type World } from "../world.ts";
 
 const attempts = (world: World): AttemptRow[] => world.rows.filter((row) => row.kind === "attempt");
-const lacksCredit = refuse("account-limit-reached", { missing: 1_500 });
+const lacksCredit = refuse("account-limit-reached", { missing: money(1_500) });
 const jobBound = jobOf("j1", buildDocumentFacts(2), "bound");
 const refused = {
   name: "record-refusal",

@@ -174,7 +174,7 @@ test("free pages reduce a print-room order's price, as shown before acceptance",
   const job = quoteOrder(world);
   const price = money(20_000);
   assert.equal(answerQuery({ name: "order-offer", order }, reader(world))?.use.amount, 12_000);
-  assert.deepEqual(answer(world, { price, shown: zero }), refuse("price-changed", { total: 8_000 }));
+  assert.deepEqual(answer(world, { price, shown: zero }), refuse("price-changed", { total: money(8_000) }));
   answer(world, { price, shown: money(8_000) });
   assert.deepEqual([account(world).reserved, world.breaches()], [8_000, []]);
   world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });

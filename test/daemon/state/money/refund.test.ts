@@ -106,7 +106,7 @@ test("a refund refused after a lost response can be requested again with another
 
 test("a refund cannot exceed the charge, go to another user or be for an unknown print", () => {
   const { world, asked: command } = setUpCharge();
-  const tooMuch = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
+  const tooMuch = refuse("bad-input", { field: "amount", detail: "most-money", total: money(999) });
   assert.deepEqual(world.execute({ ...command, amount: money(1000) }), tooMuch);
   assert.deepEqual(
     world.execute({ ...command, amount: money(-1) }),

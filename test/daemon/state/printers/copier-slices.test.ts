@@ -42,7 +42,7 @@ function signIn(made = 0): World {
   return world;
 }
 
-const refusal = refuse("credit-at-copier", { total: 6_000 });
+const refusal = refuse("credit-at-copier", { total: money(6_000) });
 
 test("while copies come out, a print can spend only the money that the session has not reserved", () => {
   const world = signIn(1_000);
@@ -74,7 +74,10 @@ test("the money is free again when the session ends; of a silent box, only what 
   reserveCopies(ended, 0);
   lapsed.now += sliceLifetimeMs;
   assert.ok(!isRefusal(tryRelease(ended, sendJob(ended, 20))));
-  assert.deepEqual(tryRelease(lapsed, sendJob(lapsed, 19)), refuse("credit-at-copier", { total: 1_000 }));
+  assert.deepEqual(
+    tryRelease(lapsed, sendJob(lapsed, 19)),
+    refuse("credit-at-copier", { total: money(1_000) }),
+  );
   lapsed.now += dayMs;
   assert.ok(!isRefusal(tryRelease(lapsed, sendJob(lapsed, 20))));
 });

@@ -4,39 +4,97 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
+import { defined } from "#domain/defined.ts";
 import { money } from "#domain/money/money.ts";
-import { type RefusalCode, refuse } from "#domain/refusal.ts";
-import { en, type Key } from "#words/en.ts";
-import { fr } from "#words/fr.ts";
+import {
+  addFacts,
+  type FactName,
+  isRefusedAs,
+  type Refusal,
+  type RefusalCode,
+  refuse,
+} from "#domain/refusal.ts";
+import type { Flag } from "#domain/refusal-facts.ts";
+import { catalogueOf } from "#words/catalogues.ts";
+import { en, type Key, type Words } from "#words/en.ts";
+import { allLanguages } from "#words/languages.ts";
 import { faultHttpStatus, faultIppStatus, faultSentence, faults } from "#words/problems/faults.ts";
-import { ippStatuses } from "#words/problems/refusal-entry.ts";
-import { refusalSentence, selectingFacts } from "#words/problems/refusal-sentence.ts";
-import { refusalHttpStatus, refusalIppStatus, refusals } from "#words/problems/refusals.ts";
+import { ippStatuses, type RefusalRules } from "#words/problems/refusal-entry.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
+import { refusalHttpStatus, refusalIppStatus, refusalRules, refusals } from "#words/problems/refusals.ts";
 import { isKey, languages } from "#words/say.ts";
-import type { Text } from "#words/shape.ts";
+import type { Catalogue, Placeholders } from "#words/shape.ts";
 
 const codes = Object.keys(refusals) as RefusalCode[];
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
-const catalogues: readonly Readonly<Record<Key, Text>>[] = [en, fr];
-const placeholdersOf = (text: Text): string[] => {
+const placeholdersOf = (text: Catalogue[string]): string[] => {
   const forms = typeof text === "string" ? text : Object.values(text).join("");
   return [...new Set(Array.from(forms.matchAll(/\{(\w+)\}/g), (match) => match[1] ?? ""))].sort();
 };
 
-test("each error message has exactly the placeholders declared for it, and each error has a fallback message with none", () => {
+test("in every language, an error message shows only the facts that it needs, and each error has a message that needs none", () => {
   for (const code of codes) {
     const { sentences } = refusals[code];
     assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
     for (const { needs, key } of sentences)
-      for (const catalogue of catalogues) {
-        const shown = needs.filter((fact) => !selectingFacts.has(fact));
-        assert.deepEqual(placeholdersOf(catalogue[key]), shown.toSorted(), `${code}: ${key}`);
+      for (const language of allLanguages) {
+        const shown = placeholdersOf(catalogueOf(language)[key] ?? "");
+        assert.deepEqual(
+          shown.filter((fact) => !needs.some((need) => need === fact)),
+          [],
+          `${language}: ${key}`,
+        );
       }
   }
 });
 
+/** The facts that a message needs, but does not show. */
+type Unshown<Code extends RefusalCode> = (typeof refusalRules)[Code] extends { more: infer More }
+  ? {
+      [Suffix in keyof More & string]: More[Suffix] extends readonly (infer Fact)[]
+        ? Exclude<Fact, Placeholders<Words[`refused.${Code}.${Suffix}` & Key]>>
+        : never;
+    }[keyof More & string]
+  : never;
+
+test("a wrong fact does not compile", () => {
+  // A message shows every fact that it needs, unless the fact only chooses the message.
+  type Choosing = FactName<Flag> | "isEmpty" | "long" | "parts" | "purse";
+  const onlyChoose: { [Code in RefusalCode]: Unshown<Code> }[RefusalCode] extends Choosing ? true : never =
+    true;
+  const missing = money(100);
+  const wrong = [
+    // @ts-expect-error The code needs facts.
+    refuse("box-silent"),
+    // @ts-expect-error `left` is missing.
+    refuse("budget-reached", { name: "Maths", missing }),
+    // @ts-expect-error A number is not money.
+    refuse("account-limit-reached", { missing: 100 }),
+    // @ts-expect-error A fact is misspelt.
+    refuse("account-limit-reached", { missing, lend: missing }),
+    // @ts-expect-error A fact is misspelt in a spread.
+    refuse("account-limit-reached", { missing, ...defined({ lend: missing }) }),
+    // @ts-expect-error The code has no facts.
+    refuse("box-cut-off", { name: "hall" }),
+    // @ts-expect-error The fact is another code's.
+    addFacts(refuse("price-changed", { total: missing }), { missing }),
+  ];
+  const read = (refusal: Refusal) => [
+    // @ts-expect-error No code has this fact.
+    refusal.with?.mising,
+    // @ts-expect-error This code does not have it.
+    isRefusedAs(refusal, "price-changed") && refusal.with.missing,
+  ];
+  // @ts-expect-error The message needs a fact that its code lacks.
+  ({ named: ["names"] }) satisfies RefusalRules["box-silent"]["more"];
+  // @ts-expect-error The message would show missing pages as money.
+  ({ missing: ["missing"] }) satisfies RefusalRules["quota-reached"]["more"];
+  assert.ok(onlyChoose && wrong.map(read));
+});
+
 test("the over-quota message has a singular form, and suggests printing fewer pages only if some quota remains", () => {
-  const sentenceFor = (pages: number) => refusalSentence("en", refuse("quota-reached", { pages }), "EUR");
+  const sentenceFor = (pages: number) =>
+    refusalSentence("en", { refused: "quota-reached", with: { pages } }, "EUR");
   assert.deepEqual([2, 1, 0].map(sentenceFor), [
     "You have 2 pages left. Print fewer pages.",
     "You have 1 page left. Print fewer pages.",
@@ -45,9 +103,13 @@ test("the over-quota message has a singular form, and suggests printing fewer pa
 });
 
 test("an empty budget does not suggest printing fewer pages", () => {
-  const sentenceFor = (facts: object) =>
-    refusalSentence("en", refuse("budget-reached", { name: "Maths", left: 0, ...facts }), "EUR");
-  assert.deepEqual([{}, { allowsCredit: 1 }].map(sentenceFor), [
+  const sentenceFor = (facts: { allowsCredit?: Flag }) =>
+    refusalSentence(
+      "en",
+      refuse("budget-reached", { name: "Maths", left: money(0), missing: money(1), ...facts }),
+      "EUR",
+    );
+  assert.deepEqual([{}, { allowsCredit: 1 } as const].map(sentenceFor), [
     "The budget of “Maths” is used up. Ask at the front desk.",
     "The budget of “Maths” is used up. You can pay yourself.",
   ]);
@@ -65,7 +127,7 @@ test("every error message belongs to exactly one registered code", () => {
 test("every error is shown in full sentences, without its code", () => {
   for (const language of languages) {
     const texts = [
-      ...codes.map((code) => refusalSentence(language, refuse(code), "EUR")),
+      ...codes.map((code) => refusalSentence(language, { refused: code }, "EUR")),
       ...(Object.keys(faults) as (keyof typeof faults)[]).map((code) => faultSentence(language, code)),
     ];
     for (const text of texts) {
@@ -76,7 +138,7 @@ test("every error is shown in full sentences, without its code", () => {
 });
 
 test("the low-credit message says how much is missing", () => {
-  const refusal = refuse("account-limit-reached", { missing: money(4_000), account: "user.1" });
+  const refusal = refuse("account-limit-reached", { missing: money(4_000) });
   assert.equal(
     normalizeSpaces(refusalSentence("fr", refusal, "EUR")),
     "Crédit insuffisant : il manque 0,40 €.",

@@ -1,5 +1,5 @@
 // Maps each finding, refusal or hint that mentions a setting to the URL where that setting is changed.
-import type { Key } from "#words/index.ts";
+import type { AnyFacts, Key } from "#words/index.ts";
 import { settingGroupUrl, settingUrl } from "../urls.ts";
 import { settingGroupNames } from "./setting-groups.ts";
 
@@ -50,10 +50,10 @@ export const findSettingLink = (...keys: readonly string[]): string | undefined 
     .map((key) => settingLinks[key])[0];
 
 /** Returns the address of the setting that a refusal of the box asks for. */
-export const findRefusalLink = (code: string, facts: Readonly<Record<string, unknown>>): string | undefined =>
+export const findRefusalLink = (code: string, facts: AnyFacts): string | undefined =>
   findSettingLink(
-    `detail.${facts["detail"]}`,
-    `refused.${code}${facts["settings"] === undefined ? "" : ".simulated"}`,
+    `detail.${facts.detail}`,
+    `refused.${code}${facts.settings === undefined ? "" : ".simulated"}`,
   );
 
 /** Returns the new address for an old one of "Advanced", which had `group`, `setting` and `box` in its query. */

@@ -58,7 +58,7 @@ export function PrinterCalibration({ printer, calibrating: { print, answer } }: 
   if (calibration?.failure) {
     // The record says the same as the refusal, and outlasts this page.
     const isOnRecord =
-      print.error instanceof Problem && print.error.with["reason"] === calibration.failure.reason;
+      print.error instanceof Problem && print.error.with.reason === calibration.failure.reason;
     return (
       <>
         {!isOnRecord && <ProblemNotice error={print.error} />}

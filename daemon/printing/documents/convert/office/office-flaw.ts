@@ -1,7 +1,7 @@
 // Finds out why LibreOffice cannot open an office document: it has a password, or is cut short. LibreOffice
 // itself reports these cases in the same way as a lack of memory.
 import type { DocumentFormat } from "#domain/jobs/document.ts";
-import type { RefusalCode } from "#domain/refusal.ts";
+import type { DocumentCode } from "#domain/refusal.ts";
 import type { HeldDocument } from "#printing/documents/inspect/held-document.ts";
 import { detectOfficeFormat, hasEntryText, isLockedArchive } from "#printing/documents/office-archive.ts";
 import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
@@ -16,7 +16,7 @@ const rightsEntries = ["\tDRMContent", "\tDRMDataSpace", "DRMEncryptedDataSpace"
  * Finds a password or rights management on an Office document (of either the binary or the XML generation),
  * without starting LibreOffice.
  */
-export function detectOfficeProtection(document: HeldDocument): RefusalCode | undefined {
+export function detectOfficeProtection(document: HeldDocument): DocumentCode | undefined {
   const file = openCompoundFile(document);
   if (file === undefined) return undefined;
   if (rightsEntries.some((name) => file.names.includes(name))) return "document-protected";
@@ -42,7 +42,7 @@ export const hasLinkedPicture = (archive: Uint8Array): boolean =>
 export function diagnoseOfficeFailure(
   document: HeldDocument,
   canRead: (format: DocumentFormat) => boolean,
-): RefusalCode {
+): DocumentCode {
   const file = openCompoundFile(document);
   if (file) {
     const modernFormat = mainStreams.find(([name]) => file.names.includes(name))?.[1];

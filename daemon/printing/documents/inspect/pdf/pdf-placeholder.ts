@@ -1,6 +1,6 @@
 // Recognises a PDF whose page only stands in for the document, such as a form's "Please wait…". The file's
 // structure decides, so neither the language of that page nor the engine that would draw it matters.
-import type { RefusalCode } from "#domain/refusal.ts";
+import type { DocumentCode } from "#domain/refusal.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import {
   isArray,
@@ -20,7 +20,7 @@ const maxItems = 200;
 const maxFormBytes = 16 * 1024 * 1024;
 
 /** Says why the pages of a PDF are not its content; undefined if they are. */
-export function detectPlaceholder(file: PdfFile): RefusalCode | undefined {
+export function detectPlaceholder(file: PdfFile): DocumentCode | undefined {
   const catalog = file.lookUp(file.xref.trailer, "Root");
   const attachments = listAttachments(file, catalog);
   // Before PDF 2.0, Microsoft's rights management marked its cover page in the trailer.
