@@ -44,5 +44,5 @@ export function checkReleaser(job: Job, by: Actor, owner: User | undefined): Ref
   return isUser(by, owner) ? undefined : refuseIfOwnerOnly(job);
 }
 
-export const refuseIfOwnerOnly = (job: Job): Refusal | undefined =>
+export const refuseIfOwnerOnly = (job: Job): Refusal<"account-authorization-failed"> | undefined =>
   isOwnerOnly(job) && job.sender.user ? refuse("account-authorization-failed", { ownerOnly: 1 }) : undefined;

@@ -1,4 +1,5 @@
 // The explanation of a release: the steps of its decision, and the ways out of a refusal.
+
 import { defined } from "../defined.ts";
 import type { Purse } from "../limits/purse.ts";
 import type { Money } from "../money/money.ts";
@@ -6,10 +7,7 @@ import { addFacts, isRefusedAs, type Refusal, type RefusalCode } from "../refusa
 import { sumBy } from "../sum.ts";
 import type { Quote } from "./charges/price.ts";
 import type { Ticket } from "./document.ts";
-
-/** What a step is about, in the order in which steps are shown. */
-export const stepTopics = ["groups", "printer", "rule", "right", "quota", "payer"] as const;
-export type StepTopic = (typeof stepTopics)[number];
+import { reasonOfRefusal, type StepTopic } from "./release-refusals.ts";
 
 export const stepOutcomes = ["passed", "asks", "refused"] as const;
 
@@ -114,25 +112,9 @@ export function computeMissingCredit(
     : undefined;
 }
 
-const topicsOfRefusals: Readonly<Partial<Record<RefusalCode, StepTopic>>> = {
-  "account-closed": "groups",
-  "patron-blocked": "groups",
-  "account-info-needed": "groups",
-  "job-field-needed": "rule",
-  "rest-page-needed": "rule",
-  "right-missing": "right",
-  "quota-reached": "quota",
-  "account-limit-reached": "payer",
-  "activity-needed": "payer",
-  "box-cut-off": "payer",
-  "budget-reached": "payer",
-  "credit-at-copier": "payer",
-  "purse-not-allowed": "payer",
-};
-
 /** Returns the step at which a refusal ends the decision, or at which the user is asked. */
 export const toRefusedStep = (refusal: Refusal, outcome: "asks" | "refused" = "refused"): ReleaseStep => ({
-  topic: topicsOfRefusals[refusal.refused] ?? (refusal.refused.startsWith("rule-") ? "rule" : "printer"),
+  topic: reasonOfRefusal(refusal.refused).topic,
   outcome,
   code: refusal.refused,
   ...defined({ with: refusal.with }),

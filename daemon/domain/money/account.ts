@@ -121,7 +121,10 @@ export interface UsableAmount {
 }
 
 /** Refuses more than an account can spend now. The refusal has `lent` if the money exists. */
-export function checkSpendable(account: Account, amount: Money): Refusal | undefined {
+export function checkSpendable(
+  account: Account,
+  amount: Money,
+): Refusal<"account-limit-reached"> | undefined {
   if (!account.limited || amount <= spendableCredit(account)) return undefined;
   // A payment pays off any debt first, so the missing amount includes the debt.
   return refuse("account-limit-reached", {

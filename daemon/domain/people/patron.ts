@@ -11,5 +11,5 @@ export const joinDigitGroups = (typed: string): string =>
 export const patronOf = (user: User | undefined): Patron | undefined =>
   user?.password === undefined && !user?.roles?.length ? user?.patron : undefined;
 
-export const refuseIfBlocked = (user: User): Refusal | undefined =>
+export const refuseIfBlocked = (user: User): Refusal<"patron-blocked"> | undefined =>
   patronOf(user)?.blocked && refuse("patron-blocked");

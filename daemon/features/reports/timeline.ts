@@ -8,6 +8,7 @@ import { defined } from "#domain/defined.ts";
 import { type JobId, userAccount } from "#domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "#domain/jobs/job.ts";
 import { phaseOf, phaseOfView } from "#domain/jobs/job-phase.ts";
+import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import { purposeOf, unpaidOriginOf } from "#domain/money/credit-origin.ts";
 import {
@@ -20,6 +21,7 @@ import {
 } from "#domain/money/ledger.ts";
 import type { Money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
+import type { RefusalCode } from "#domain/refusal.ts";
 import { describeMovementReason, summarizeJobMoney } from "#features/credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "#features/jobs/index.ts";
 import { byNameOf } from "#http/person-names.ts";
@@ -86,21 +88,6 @@ function listLiveJobs(
     );
 }
 
-/**
- * For each reason why a job can be refused, the kind of setting that caused it and that an administrator can
- * change.
- */
-const settingByRefusal: Readonly<Record<string, TimelineEntry["remedy"]>> = {
-  "quota-reached": "quota",
-  "rest-page-needed": "release",
-  "right-missing": "right",
-  "rule-refuses": "rule",
-  "rule-approver-missing": "rule",
-  "printer-closed": "hours",
-  "queue-closed": "queue",
-  "queue-paused": "queue",
-};
-
 const listQueuePrinters = ({ accounting }: Core, { queue }: Job): readonly string[] =>
   accounting.query({ name: "queue", queue })?.printers ?? [];
 
@@ -128,7 +115,12 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
   if (missing !== undefined)
     return { ...waiting, missing, sentence: describeShortfall(context, language, missing), remedy: "credit" };
   const code = problem ?? refusal?.refused;
-  const remedy = code === undefined ? (price === undefined ? undefined : "release") : settingByRefusal[code];
+  const remedy =
+    code === undefined
+      ? price === undefined
+        ? undefined
+        : "release"
+      : reasonOfRefusal(code as RefusalCode).remedy;
   const sentence = problemText ?? (refusal && refusalSentence(language, refusal, context.currency));
   return { ...waiting, ...defined({ remedy, sentence }) };
 }
@@ -222,7 +214,8 @@ function buildAttemptEntry(
   const why = refusal ? explainPastRefusal(context, refusal, language) : [];
   // Point the administrator to the setting that refused the job, unless the job has ended, when changing the
   // setting would no longer help.
-  const setting = refusal && (current || jobId === undefined) ? settingByRefusal[refusal.refused] : undefined;
+  const setting =
+    refusal && (current || jobId === undefined) ? reasonOfRefusal(refusal.refused).remedy : undefined;
   const remedy = current?.missing === undefined ? (setting ?? current?.remedy) : current.remedy;
   return {
     id,

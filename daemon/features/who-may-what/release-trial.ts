@@ -1,8 +1,10 @@
 // Tries the release of a made-up document, and puts the answer into sentences.
+
 import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
-import { type Explanation, type ReleaseStep, stepTopics, toRefusedStep } from "#domain/jobs/release-step.ts";
+import { reasonOfRefusal, stepTopics } from "#domain/jobs/release-refusals.ts";
+import { type Explanation, type ReleaseStep } from "#domain/jobs/release-step.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
@@ -44,7 +46,8 @@ function toTrialView(core: Core, explanation: Explanation, language: Language): 
   const verdict = refusal ? "refused" : question ? "asks" : "allowed";
   const reason = refusal ?? question;
   const sentence = reason && refusalSentence(language, reason, core.currency, core.zone);
-  const refusedAt = refusal ? stepTopics.indexOf(toRefusedStep(refusal).topic) : 0;
+  const { topic, obstacle } = refusal ? reasonOfRefusal(refusal.refused) : {};
+  const refusedAt = topic ? stepTopics.indexOf(topic) : 0;
   const ways = explanation.ways.map((way) => ({
     way: way.way,
     ...("pages" in way ? { pages: way.pages } : "copies" in way ? { copies: way.copies } : {}),
@@ -52,11 +55,11 @@ function toTrialView(core: Core, explanation: Explanation, language: Language): 
     ...toCost(way.quote),
     sentence: `${waySentence(language, way, core.currency)} ${costSentence(language, way.quote, core.currency)}`,
     steps: way.steps
-      .filter(({ topic }) => stepTopics.indexOf(topic) >= refusedAt)
+      .filter((step) => stepTopics.indexOf(step.topic) >= refusedAt)
       .map((step) => toStepView(core, step, language)),
   }));
-  const isOverBudget = refusal?.refused === "budget-reached";
-  const isColorOnly = ways[0]?.way === "black" && refusal?.refused !== "account-limit-reached";
+  const isOverBudget = obstacle === "budget";
+  const isColorOnly = ways[0]?.way === "black" && obstacle !== "credit";
   const needsApproval = refusal?.refused === "rule-approval-needed";
   const title = needsApproval ? "approval" : isOverBudget ? "budget" : isColorOnly ? "color" : verdict;
   return {

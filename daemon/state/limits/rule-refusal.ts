@@ -23,7 +23,7 @@ export function findRuleRefusal(
   view: KeyReader,
   { refused, applied }: RuleOutcome,
   { user, machine, queue }: RuledPages,
-): Refusal | undefined {
+): Refusal<"rule-refuses"> | undefined {
   if (!refused) return undefined;
   if (refused.message) return refuse("rule-refuses", { message: refused.message });
   const when = applied.find(({ action }) => action === refused)?.when ?? {};

@@ -2,6 +2,7 @@
 // price that is shown and for the charge.
 
 import { defined } from "#domain/defined.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import type { Budget } from "#domain/limits/budget.ts";
 import {
   type BudgetOwner,
@@ -22,7 +23,7 @@ import {
   noActivity,
 } from "#domain/people/organisational-unit.ts";
 import { isPayingVisitor, type User } from "#domain/people/user.ts";
-import { oneFact, type Refusal, refuse } from "#domain/refusal.ts";
+import { oneFact, refuse } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { groupsOf } from "../people/groups.ts";
 import { keys } from "../storage/keys.ts";
@@ -63,7 +64,11 @@ export const chargesNothing = (view: KeyReader): boolean =>
   view.get(keys.establishment)?.chargesNothing === true;
 
 /** Returns the purse that was chosen, or else the preset one. Refuses a choice that the user does not have. */
-export function choosePurse(view: KeyReader, user: User, request: PurseRequest): PurseChoice | Refusal {
+export function choosePurse(
+  view: KeyReader,
+  user: User,
+  request: PurseRequest,
+): PurseChoice | ReleaseRefusal {
   const { chosen, activity } = request;
   const preset = findPresetPurse(view, user, activity);
   if (chosen === undefined || chosen === preset.purse || chargesNothing(view)) return preset;
@@ -128,7 +133,7 @@ export interface NamedAccount {
 
 interface FoundAccount extends NamedAccount {
   /** Why the job has to wait until its owner chooses who pays. */
-  readonly refusal?: Refusal;
+  readonly refusal?: ReleaseRefusal;
 }
 
 /** Finds the purse and the activity that a job names. A chosen purse settles every doubt about a typed account. */
@@ -144,7 +149,11 @@ export function findNamedAccount(
 }
 
 /** Says why the account that a job names cannot pay, if it cannot. */
-export function checkNamedAccount(view: KeyReader, user: User, named: NamedAccount): Refusal | undefined {
+export function checkNamedAccount(
+  view: KeyReader,
+  user: User,
+  named: NamedAccount,
+): ReleaseRefusal | undefined {
   const { refusal, purse: chosen, activity } = findNamedAccount(view, user, named);
   const choice = refusal ?? choosePurse(view, user, { chosen, activity });
   return "refused" in choice ? choice : undefined;
@@ -212,7 +221,11 @@ export function findPurseOutsideActivities(view: KeyReader, user: User): Purse |
  * Returns the question of which activity a job is for, if its owner is asked that and has not answered. Whether the
  * job waits for the answer is told by `mustChooseActivity`.
  */
-export function checkActivityChosen(view: KeyReader, user: User, named: NamedAccount): Refusal | undefined {
+export function checkActivityChosen(
+  view: KeyReader,
+  user: User,
+  named: NamedAccount,
+): ReleaseRefusal | undefined {
   if (!user.asksActivity || !hasActivityChoice(user)) return undefined;
   const { purse, activity } = findNamedAccount(view, user, named);
   // Where the question is optional, choosing a payer answers it too.

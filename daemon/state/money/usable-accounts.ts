@@ -4,9 +4,10 @@
 import { withSpendable } from "#domain/boxes/cut-plan.ts";
 import { outstandingAllowance } from "#domain/boxes/offline-allowance.ts";
 import { userAccount } from "#domain/ids.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import type { Account, UsableAmount } from "#domain/money/account.ts";
 import { type Money, money } from "#domain/money/money.ts";
-import { addFacts, lacksMoney, type Refusal, refuse } from "#domain/refusal.ts";
+import { addFacts, lacksMoney, refuse } from "#domain/refusal.ts";
 import type { PricedPages } from "../prices/pricing.ts";
 import { keys } from "../storage/keys.ts";
 import type { StateReader } from "../storage/reader.ts";
@@ -54,7 +55,7 @@ export function describeUsable(state: StateReader, credit: Money, amount: Money)
 export function checkCutOffBound(
   state: Pick<StateReader, "get" | "isAlone" | "unlimitedLeft">,
   { payer, quote, shortfall }: PricedPages,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const isBound =
     state.isAlone && quote.purse === "establishment" && shortfall === "refuse" && !chargesNothing(state);
   const left = isBound && payer ? state.unlimitedLeft?.(userAccount(payer.id)) : undefined;
@@ -64,15 +65,15 @@ export function checkCutOffBound(
 /** At a box that is cut off, adds to a refusal for lack of money how much can be spent `here`. An account without a limit lacks only the link. */
 export function nameCutOffLimit(
   state: StateReader,
-  refusal: Refusal,
+  refusal: ReleaseRefusal,
   priced: PricedPages | undefined,
-): Refusal {
+): ReleaseRefusal {
   if (!state.isAlone || !priced || !lacksMoney(refusal) || !refusal.with.account) return refusal;
   if (!state.get(keys.account(refusal.with.account))?.limited) return refuse("box-cut-off");
   return withSpendableHere(refusal, priced);
 }
 
-export function withSpendableHere(refusal: Refusal, priced: PricedPages): Refusal {
+export function withSpendableHere(refusal: ReleaseRefusal, priced: PricedPages): ReleaseRefusal {
   if (!lacksMoney(refusal) || refusal.with.missing === undefined) return refusal;
   return addFacts(refusal, { here: money(Math.max(0, priced.quote.total - refusal.with.missing)) });
 }

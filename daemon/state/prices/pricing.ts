@@ -11,6 +11,7 @@ import {
   type UserPrices,
   waivePrices,
 } from "#domain/jobs/charges/price.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import type { GroupedPrinter } from "#domain/limits/access-right.ts";
 import type { SideSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
@@ -18,7 +19,7 @@ import { budgetOwnerOf, toPurseField } from "#domain/limits/purse.ts";
 import { smallestCoin } from "#domain/money/money.ts";
 import { mustChooseActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
-import { isRefusal, type Refusal } from "#domain/refusal.ts";
+import { isRefusal } from "#domain/refusal.ts";
 import {
   applyOffer,
   extendOffer,
@@ -72,7 +73,7 @@ export interface PricedPages {
   readonly payer?: User;
   readonly activity?: string;
   /** Set while a payer who is asked has not said which activity the pages are for. */
-  readonly question?: Refusal;
+  readonly question?: ReleaseRefusal;
   /** Which purse pays, and why. Present if `payer` is. */
   readonly choice?: PurseChoice;
   /** Present if a quota offers the payer pages. */
@@ -86,8 +87,8 @@ export function pricePages(
   view: TimedReader,
   pages: PagesToPrice & { readonly shortfall: "owe" },
 ): PricedPages;
-export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | Refusal;
-export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | Refusal {
+export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | ReleaseRefusal;
+export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | ReleaseRefusal {
   const { payer, named, ruledActivity, listed, shortfall, paidBy } = pages;
   if (!payer) return { quote: listed, shortfall, ...defined({ activity: ruledActivity }) };
   const asked = ruledActivity ?? activityOfChoice(view, payer, named);
@@ -97,7 +98,7 @@ export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages 
   if (account.refusal && shortfall === "refuse" && !(question && mustChooseActivity(payer)))
     return account.refusal;
   const choose = shortfall === "refuse" ? choosePurse : choosePurseLeniently;
-  const choice: PurseChoice | Refusal = paidBy
+  const choice: PurseChoice | ReleaseRefusal = paidBy
     ? { purse: paidBy, because: "default", allowsCredit: true }
     : choose(view, payer, { chosen: account.purse, activity: asked });
   if (isRefusal(choice)) return choice;

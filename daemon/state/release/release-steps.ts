@@ -1,13 +1,9 @@
 // Turns what the decision of a release found into the steps that people read.
+
 import type { Span } from "#domain/calendar.ts";
 import { defined } from "#domain/defined.ts";
-import {
-  type PassedStepCode,
-  type ReleaseStep,
-  type StepTopic,
-  stepTopics,
-  toRefusedStep,
-} from "#domain/jobs/release-step.ts";
+import { type StepTopic, stepTopics } from "#domain/jobs/release-refusals.ts";
+import { type PassedStepCode, type ReleaseStep, toRefusedStep } from "#domain/jobs/release-step.ts";
 import { defaultRightsGroup } from "#domain/limits/access-right.ts";
 import { budgetOwnerOf } from "#domain/limits/purse.ts";
 import { measureOf } from "#domain/limits/quota-usage.ts";

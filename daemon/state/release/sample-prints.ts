@@ -1,7 +1,9 @@
 // Decides one black and one colour A4 page of a person at each kind of printer, and reads from these decisions what
 // pages say of that person: where they may print, who pays, which quotas count, and what stops them.
+
 import { defined } from "#domain/defined.ts";
 import { sidePrices } from "#domain/jobs/charges/price.ts";
+import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
 import { missingCreditOf } from "#domain/jobs/release-step.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type {
@@ -15,7 +17,6 @@ import type {
 import { budgetOwnerOf, isSameBudget, type Purse } from "#domain/limits/purse.ts";
 import { everyActivity, hasActivityChoice, noActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
-import type { RefusalCode } from "#domain/refusal.ts";
 import { sumBy } from "#domain/sum.ts";
 import type { PricedJob } from "../decide/jobs/payer-and-print-checks.ts";
 import type { OfferCounter } from "../limits/offering-quotas.ts";
@@ -57,16 +58,6 @@ export interface Hindrance {
   /** Set if a budget that refuses it will be refilled. */
   readonly awaitsRefill: boolean;
 }
-
-const obstaclesOfRefusals: Partial<Record<RefusalCode, Obstacle>> = {
-  "account-limit-reached": "credit",
-  "budget-reached": "budget",
-  "quota-reached": "quota",
-  "rule-refuses": "rule",
-  "rule-redirects": "rule",
-  "rule-approver-missing": "rule",
-  "printer-not-cleared": "rule",
-};
 
 const maxTriedActivities = 20;
 
@@ -219,7 +210,7 @@ export class SamplePrints {
     if (all.some(prints)) return undefined;
     const code = (allowed[0] ?? preset[0])?.refusal?.refused;
     return {
-      obstacle: (code && obstaclesOfRefusals[code]) ?? "right",
+      obstacle: code ? reasonOfRefusal(code).obstacle : "right",
       missing: Math.min(...all.flatMap(({ refusal }) => missingCreditOf(refusal) ?? [])),
       awaitsRefill: all.some(
         ({ refusal, priced }) =>

@@ -4,5 +4,5 @@ import { encodeSizeChanges } from "#domain/jobs/paper/size-change.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 
 /** Returns the refusal that asks for agreement to a quote's changes of size, if they need one. */
-export const findSizeQuestion = (quote: Quote): Refusal | undefined =>
+export const findSizeQuestion = (quote: Quote): Refusal<"size-changes"> | undefined =>
   quote.asksSize && refuse("size-changes", { resized: encodeSizeChanges(quote.resized), total: quote.total });

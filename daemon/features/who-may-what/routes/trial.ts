@@ -1,7 +1,9 @@
 // The trial of a release: what a terminal would answer to a person with a made-up document.
+
 import { z } from "zod";
 import { maxDocumentPages, maxTicketCopies } from "#domain/jobs/document.ts";
-import { stepOutcomes, stepTopics, trialSizes, wayNames } from "#domain/jobs/release-step.ts";
+import { stepTopics } from "#domain/jobs/release-refusals.ts";
+import { stepOutcomes, trialSizes, wayNames } from "#domain/jobs/release-step.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { moneyOut, printerName, purse, queueName, text, time, typedLogin } from "#http/schemas/shapes.ts";
 

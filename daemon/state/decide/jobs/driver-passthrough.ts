@@ -177,7 +177,7 @@ export const checkLockedPrintKept = (
   { lost }: Quote,
   { original }: PackedFacts,
   by: Actor,
-): Refusal | undefined =>
+): Refusal<"locked-print-lost"> | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
 /** Returns a queue's driver with the current model of each printer that the driver is for. */

@@ -261,7 +261,7 @@ function changeAccount(view: View, job: Job, { activity, purse }: Command<"chang
 }
 
 /** Rejects tickets that no printer can print, before they are priced. */
-export function validateTicket(ticket: Ticket): Refusal | undefined {
+export function validateTicket(ticket: Ticket): Refusal<"bad-input"> | undefined {
   const isPositiveInteger = (n: number): boolean => Number.isSafeInteger(n) && n >= 1;
   if (!isPositiveInteger(ticket.copies) || ticket.copies > maxTicketCopies)
     return badInput("copies", "too-many", { n: maxTicketCopies });

@@ -11,6 +11,7 @@ import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } fro
 import type { OriginalPlan } from "#domain/jobs/driver-passthrough.ts";
 import { hasStrength, type Job } from "#domain/jobs/job.ts";
 import { optionFeatures } from "#domain/jobs/options/print-options.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { mayOverrideBlackRule } from "#domain/limits/access-right.ts";
 import { toPrintSequence } from "#domain/limits/offered-pages.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
@@ -115,7 +116,7 @@ function findDocumentAndPrinter(
   { job, queue, printerName, requested, engines }: ReleaseRequest,
 ):
   | (Required<Pick<NonNullable<Job["document"]>, "facts" | "format">> & { readonly printer: Printer })
-  | Refusal {
+  | ReleaseRefusal {
   if (!job.document) return refuse("job-not-possible");
   const { facts, format } = job.document;
   if (!facts) return refuse(job.document.problem ?? "job-not-possible", job.document.exceeds);
@@ -142,7 +143,7 @@ function findQueueAndPayer(
   view: TimedReader,
   job: Job,
   printer: PrinterName,
-): { readonly queue: Queue; readonly payer: User | undefined } | Refusal {
+): { readonly queue: Queue; readonly payer: User | undefined } | ReleaseRefusal {
   const own = view.get(keys.queue(job.queue));
   if (!own) return notFound("queue", job.queue);
   if (isPaused(own, job)) return refuse("queue-paused", { name: own.name });
@@ -155,7 +156,7 @@ export function checkStillAllowed(
   view: TimedReader,
   job: Job,
   reservation: Reservation,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const origin = findQueueAndPayer(view, job, reservation.printer);
   if (isRefusal(origin)) return origin;
   const { queue, payer: user } = origin;
@@ -176,7 +177,7 @@ export function priceRelease(
   requested: Ticket,
   engines: readonly ConversionEngine[] = [],
   onRuled?: (print: RuledPrint) => void,
-): PricedJob | Refusal {
+): PricedJob | ReleaseRefusal {
   // This counter changes whenever a price, queue or printer does. Reading it is therefore enough to detect a
   // concurrent change to any of those that are read below.
   view.get(keys.config);
@@ -288,7 +289,7 @@ function buildBaseTicket(
   };
 }
 
-function payerOf(view: TimedReader, job: Job, queue: Queue): User | Refusal | undefined {
+function payerOf(view: TimedReader, job: Job, queue: Queue): User | ReleaseRefusal | undefined {
   const proven = hasStrength(job.sender.strength, "bound");
   if (queue.mode === "tracked" && !proven) return undefined;
   if (job.sender.user === undefined)

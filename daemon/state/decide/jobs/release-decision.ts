@@ -6,7 +6,8 @@ import type { ConversionEngine } from "#domain/jobs/conversion-plan.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { findMissingJobField } from "#domain/jobs/job-field.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { checkApproved } from "../limits/print-approvals.ts";
@@ -25,9 +26,9 @@ export interface ReleaseChecks {
   /** Called once the print rules have run, before they, the opening hours and the rights can refuse. */
   readonly onRuled?: (print: RuledPrint) => void;
   /** Called once the print is allowed and has a price. */
-  readonly checkRequester: (quoted: PricedJob) => Refusal | undefined;
+  readonly checkRequester: (quoted: PricedJob) => ReleaseRefusal | undefined;
   /** Called once the offered pages are certain, before anything is set aside. */
-  readonly checkFinalPrice: (priced: PricedJob) => Refusal | undefined;
+  readonly checkFinalPrice: (priced: PricedJob) => ReleaseRefusal | undefined;
 }
 
 /** Prices a release, and sets its pages and its price aside in `view`. */
@@ -35,7 +36,7 @@ export function decideRelease(
   view: View,
   request: ReleaseRequest,
   checks: ReleaseChecks,
-): HeldPages<PricedJob> | Refusal {
+): HeldPages<PricedJob> | ReleaseRefusal {
   const { job, printer, ticket, engines } = request;
   const quoted = priceRelease(view, job, printer, ticket, engines, checks.onRuled);
   if (isRefusal(quoted)) return quoted;
@@ -51,17 +52,17 @@ export function decideRelease(
 }
 
 /** Returns what the user must still answer before the job prints, as the refusal that asks for it. */
-export const findOpenQuestion = (view: View, quoted: PricedJob, job: Job): Refusal | undefined =>
+export const findOpenQuestion = (view: View, quoted: PricedJob, job: Job): ReleaseRefusal | undefined =>
   checkResumePointChosen(quoted) ??
   (job.order === undefined
     ? (checkUserInput(quoted, job) ?? checkRequiredFields(view, quoted, job))
     : undefined);
 
-const checkResumePointChosen = ({ ticket: { resumeAt, copies } }: PricedJob): Refusal | undefined =>
+const checkResumePointChosen = ({ ticket: { resumeAt, copies } }: PricedJob): ReleaseRefusal | undefined =>
   resumeAt?.suggested &&
   refuse("rest-page-needed", { page: resumeAt.page, ...(copies > 1 ? { copy: resumeAt.copy } : {}) });
 
-function checkUserInput({ queue, question, quote }: PricedJob, { agreed }: Job): Refusal | undefined {
+function checkUserInput({ queue, question, quote }: PricedJob, { agreed }: Job): ReleaseRefusal | undefined {
   if (queue.mode === "tracked") return undefined;
   if (question) return question;
   const asks = quote.ruled?.asks;
@@ -69,7 +70,7 @@ function checkUserInput({ queue, question, quote }: PricedJob, { agreed }: Job):
   return refuse("rule-asks", { total: quote.total, ...(asks === "" ? {} : { message: asks }) });
 }
 
-function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job): Refusal | undefined {
+function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job): ReleaseRefusal | undefined {
   const missing =
     queue.mode === "tracked" ? undefined : findMissingJobField(view.get(keys.jobFields) ?? [], fields);
   return missing && refuse("job-field-needed", { name: missing.title, field: missing.name });

@@ -18,6 +18,7 @@ import { refuseIfOwnerOnly } from "#domain/jobs/delegation.ts";
 import type { Ticket } from "#domain/jobs/document.ts";
 import { type Job, refuseUnlessReleasable, toPrintingJob } from "#domain/jobs/job.ts";
 import { phaseOf } from "#domain/jobs/job-phase.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type { Attribution } from "#domain/limits/quota-usage.ts";
 import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "#domain/limits/rule-effect.ts";
@@ -203,7 +204,7 @@ function checkRequester(
   job: Job,
   command: Command<"reserve">,
   quoted: PricedJob,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const { by, ticket = job.ticket } = command;
   if (!mayRelease(view, job, quoted.queue, command))
     return by.kind === "box"
@@ -227,7 +228,7 @@ function checkQuoteUnchanged(
   view: View,
   { shown, effect: shownEffect }: Command<"reserve">,
   quote: Quote,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const { total } = quote;
   const effect = encodeRuleEffect(quote);
   // Sizes are left out of the comparison, because `checkSizeAgreed` has judged them.

@@ -41,7 +41,10 @@ interface SeenTerms {
  * Refuses a release that shows nobody the change, as by a direct queue or a card alone, or that showed another
  * change. A client of the API that sends no effect agrees to whatever effect there is.
  */
-export function checkSizeAgreed(quote: Quote, { by, shown, effect, unseen }: SeenTerms): Refusal | undefined {
+export function checkSizeAgreed(
+  quote: Quote,
+  { by, shown, effect, unseen }: SeenTerms,
+): Refusal<"size-changes"> | undefined {
   const isAgreed =
     effect === undefined
       ? !unseen && (by.kind === "operator" || shown !== undefined)

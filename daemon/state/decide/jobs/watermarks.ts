@@ -3,12 +3,13 @@
 
 import { quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
 import { passThroughFormats, type Ticket, toPrintFormat } from "#domain/jobs/document.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { planStampedPrint } from "#domain/jobs/watermark-plan.ts";
 import type { RuleOutcome } from "#domain/limits/print-rule.ts";
 import type { Money } from "#domain/money/money.ts";
 import { trustedCapabilities } from "#domain/printers/format-support.ts";
 import type { Printer } from "#domain/printers/printing.ts";
-import { type Refusal, refuse } from "#domain/refusal.ts";
+import { refuse } from "#domain/refusal.ts";
 import { type PrintWay, planConvertedWay, type WayRequest } from "./driver-passthrough.ts";
 
 interface RuledAtPrinter {
@@ -22,7 +23,7 @@ export function planStampedWay(
   request: WayRequest,
   unstamped: PrintWay,
   { ruled, printer, prices }: RuledAtPrinter,
-): PrintWay | Refusal {
+): PrintWay | ReleaseRefusal {
   if (!ruled.watermark) return unstamped;
   const { format, facts, engines } = request;
   const priceOf = (ticket: Ticket): Money => quoteDocument(facts, ticket, prices).total;

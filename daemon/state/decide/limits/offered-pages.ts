@@ -3,8 +3,9 @@
 // charged or refused. If it cannot be reached, the person is charged only after agreeing to pay.
 
 import type { AccountId } from "#domain/ids.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import type { Money } from "#domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import { isRefusal, refuse } from "#domain/refusal.ts";
 import { applyOffer, type OfferPlan, type PlannedSides, planOffer } from "#state/limits/offering-quotas.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import type { KeyReader, TimedReader } from "#state/storage/transaction-view.ts";
@@ -19,7 +20,7 @@ export interface AfterRecall {
  * Returns a plan whose pages are all at hand. If some are lent, it first refuses with the accounts to recall
  * (`daemon/offline/recalls.ts`). After the recall it plans without the pages that did not come back.
  */
-export function secureOffer(planned: PlannedSides, { recalled }: AfterRecall): OfferPlan | Refusal {
+export function secureOffer(planned: PlannedSides, { recalled }: AfterRecall): OfferPlan | ReleaseRefusal {
   const lent = listLentOffers(planned);
   if (lent.length === 0) return planned.plan;
   return recalled
@@ -34,7 +35,10 @@ export function listLentOffers({ counters, plan }: PlannedSides): readonly Accou
 }
 
 /** Refuses a job that goes beyond a quota which allows no paying. */
-function checkWithinOffer(view: KeyReader, { refusing, offer, sides }: OfferPlan): Refusal | undefined {
+function checkWithinOffer(
+  view: KeyReader,
+  { refusing, offer, sides }: OfferPlan,
+): ReleaseRefusal | undefined {
   if (!refusing) return undefined;
   const left = offer.cutOff ? refusing.atHand : refusing.unused;
   const missing = (sides.needed?.[refusing.measure] ?? 0) - left;
@@ -49,10 +53,10 @@ export function confirmOffer<P extends PricedPages>(
   view: TimedReader,
   command: AfterRecall & { readonly shown?: Money },
   priced: P,
-): P | Refusal {
+): P | ReleaseRefusal {
   const { planned, shortfall } = priced;
   if (!planned) return priced;
-  const check = (plan: OfferPlan): Refusal | undefined =>
+  const check = (plan: OfferPlan): ReleaseRefusal | undefined =>
     shortfall === "record" ? undefined : checkWithinOffer(view, plan);
   const plan = check(planned.plan) ?? secureOffer(planned, command);
   if (isRefusal(plan)) return plan;

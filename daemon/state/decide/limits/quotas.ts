@@ -2,6 +2,7 @@
 
 import type { AccountId, UserId } from "#domain/ids.ts";
 import type { QuotaHold } from "#domain/jobs/charges/reservation.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { listPriceOf } from "#domain/limits/offered-pages.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import {
@@ -128,7 +129,7 @@ export function holdQuotas(
   payer: User,
   { activity, quote, shortfall }: PricedPages,
   charged: Purse | undefined,
-): readonly QuotaHold[] | Refusal {
+): readonly QuotaHold[] | ReleaseRefusal {
   const use = { ...quote, total: listPriceOf(quote) };
   const offered = quote.offered?.use ?? noUse;
   const holds: QuotaHold[] = [];
@@ -177,7 +178,7 @@ export function refuseQuota(
     readonly renews: string;
   },
   isCutOff = false,
-): Refusal {
+): ReleaseRefusal {
   const unitRecord = owner.kind === "user" ? undefined : view.get(keys.unit(owner.kind, owner.name));
   const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
   const { left: rest, renews, ...facts } = shortfall;

@@ -5,6 +5,7 @@ import { defined } from "#domain/defined.ts";
 import { type Quote, type RuledQuote, ruledChanges } from "#domain/jobs/charges/price.ts";
 import type { PackedFacts, Ticket } from "#domain/jobs/document.ts";
 import { isLabelledConfidential, type Job } from "#domain/jobs/job.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { judgeRight, type PrinterFunction } from "#domain/limits/access-right.ts";
 import { toLocalTime } from "#domain/limits/opening-hours.ts";
 import {
@@ -83,7 +84,7 @@ export interface PrintCheck {
 }
 
 /** Refuses a print because of a rule, the printer's opening hours, confidentiality, or a missing right. */
-export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Refusal | undefined {
+export function checkPrintAllowed(view: TimedReader, check: PrintCheck): ReleaseRefusal | undefined {
   const { ruled, printer } = check;
   const name = printer.title ?? printer.name;
   const { redirected } = ruled;
@@ -99,14 +100,18 @@ export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Refusal
   return checkPrintRights(view, check);
 }
 
-function checkPrinterHours(view: TimedReader, printer: Printer): Refusal | undefined {
+function checkPrinterHours(view: TimedReader, printer: Printer): ReleaseRefusal | undefined {
   const { open, title: name = printer.name } = printer;
   if (!open || isPrinterOpen(view, printer, view.at)) return undefined;
   return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
 }
 
 /** Refuses the print of an order. The print room's staff make it, so a plain `no` does not bind them. */
-export function checkOrderedPrint(view: TimedReader, check: PrintCheck, job: Job): Refusal | undefined {
+export function checkOrderedPrint(
+  view: TimedReader,
+  check: PrintCheck,
+  job: Job,
+): ReleaseRefusal | undefined {
   const { ruled, printer } = check;
   if (ruled.ticket.confidential && !printer.cleared)
     return refuse("printer-not-cleared", { name: printer.title ?? printer.name });
@@ -116,7 +121,11 @@ export function checkOrderedPrint(view: TimedReader, check: PrintCheck, job: Job
 }
 
 /** Refuses a print on a tracked queue, which only a `never` can. It also binds a sender who is only named. */
-export function checkTrackedPrint(view: KeyReader, check: PrintCheck, { sender }: Job): Refusal | undefined {
+export function checkTrackedPrint(
+  view: KeyReader,
+  check: PrintCheck,
+  { sender }: Job,
+): ReleaseRefusal | undefined {
   if (check.printer.outOfService)
     return refuse("printer-closed", { name: check.printer.title ?? check.printer.name, out: 1 });
   const user = check.user ?? (sender.user && view.get(keys.user(sender.user)));
@@ -127,10 +136,13 @@ function checkPrintRights(
   view: KeyReader,
   { user, printer, quote, isUncounted }: PrintCheck,
   binding: "no" | "never" = "no",
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const groups = groupsOf(view, user);
   const rights = readRightsOf(view, groups, printer);
-  const check = (printerFunction: PrinterFunction, minBinding: typeof binding): Refusal | undefined => {
+  const check = (
+    printerFunction: PrinterFunction,
+    minBinding: typeof binding,
+  ): ReleaseRefusal | undefined => {
     const { allowed, group = "", never } = judgeRight(rights, groups, printerFunction, printer);
     if (allowed || (minBinding === "never" && !never)) return undefined;
     return refuse("right-missing", {

@@ -1,9 +1,11 @@
 // Sets priced pages aside in their quotas and their purse. Prints, copies, scans, faxes and orders all pass here,
 // and then through `charge.ts`.
+
 import type { Actor } from "#domain/access/actor.ts";
 import { defined } from "#domain/defined.ts";
 import { userAccount } from "#domain/ids.ts";
 import type { Hold, Reservation } from "#domain/jobs/charges/reservation.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { sumOfferedSlices } from "#domain/limits/offered-pages.ts";
 import {
   type BudgetOwner,
@@ -58,8 +60,8 @@ export function holdPages<P extends PricedPages>(
   view: View,
   quoted: P,
   request: HoldRequest,
-  checkFinalPrice?: (priced: P) => Refusal | undefined,
-): HeldPages<P> | Refusal {
+  checkFinalPrice?: (priced: P) => ReleaseRefusal | undefined,
+): HeldPages<P> | ReleaseRefusal {
   const priced =
     quoted.shortfall === "owe"
       ? (checkAtHand(view, quoted, request) ?? quoted)
@@ -91,7 +93,7 @@ export function holdPages<P extends PricedPages>(
 function checkOfferNotAtCopier(
   view: View,
   { payer, planned, quote, shortfall }: PricedPages,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const use = quote.offered?.use;
   if (!payer || !use || shortfall !== "refuse") return undefined;
   const copying = sumOfferedSlices(view.get(keys.account(userAccount(payer.id))), view.at);
@@ -131,7 +133,7 @@ function holdInPurse(
   user: User,
   priced: PricedPages,
   { by, recalled }: HoldRequest,
-): readonly Hold[] | Refusal {
+): readonly Hold[] | ReleaseRefusal {
   const { quote, shortfall, isUncharged } = priced;
   const { purse, total: amount } = quote;
   if (purse === "establishment" || isUncharged) return [];
@@ -156,7 +158,7 @@ function checkFunds(
   { payable: account }: PurseFunds,
   priced: PricedPages,
   recalled: true | undefined,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   const { purse, total: amount } = priced.quote;
   const owner = budgetOwnerOf(purse);
   const short = checkSpendable(account, amount);
@@ -181,7 +183,7 @@ function checkAtHand(
   view: View,
   { payer, quote, planned }: PricedPages,
   { recalled }: AfterRecall,
-): Refusal | undefined {
+): ReleaseRefusal | undefined {
   if (!payer || recalled || view.isAlone) return undefined;
   const lent = planned ? listLentOffers(planned) : [];
   const account = readPurse(view, payer.id, quote.purse)?.payable;
@@ -251,7 +253,7 @@ function mentionOffer(
   user: User,
   { activity, choice, quote }: PricedPages,
   refusal: Refusal<"budget-reached">,
-): Refusal {
+): ReleaseRefusal {
   const counters = choice?.allowsCredit ? listOfferCounters(view, user, activity) : [];
   const counting = counters.filter(({ measure }) => measure !== "color" || quote.impressionsColor > 0);
   const hasOffered =
