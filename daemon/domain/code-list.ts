@@ -11,7 +11,7 @@ export const extraAuditActs = {
   ...scimAuditActs,
 } as const;
 
-/** The entries are those of `daemon/words/problems/refusals.ts`. */
+/** The entries are those of `daemon/words/problems/refusals.ts`, with `facts: {} as Facts` if a code has any. */
 export const extraRefusals = {
   ...libraryRefusals,
 } as const;

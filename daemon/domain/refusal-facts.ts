@@ -5,7 +5,7 @@ import type { AccountId, PrinterName, UserId } from "./ids.ts";
 import type { Money } from "./money/money.ts";
 
 /** Codes have IPP's names where those exist (RFC 8011, PWG 5100.x). Times are in ms since 1970. */
-export interface RefusalFacts extends Record<keyof typeof extraRefusals, None> {
+export interface RefusalFacts extends ExtraFacts {
   // The user is not allowed to do this.
   "account-authorization-failed": {
     // Each fact chooses a sentence. A string names the user, group or budget that is beyond the caller.
@@ -341,6 +341,9 @@ export interface RefusalFacts extends Record<keyof typeof extraRefusals, None> {
   "too-many-addresses": { most: number }; // the user has as many personal print addresses as are allowed
   "upgrade-under-way": None; // not every box supports this feature yet
 }
+
+type Extras = typeof extraRefusals;
+type ExtraFacts = { [Code in keyof Extras]: Extras[Code] extends { facts: infer Facts } ? Facts : None };
 
 type None = Record<never, never>;
 type Named = { name: string };

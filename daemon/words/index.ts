@@ -1,5 +1,4 @@
 // The public interface of the translation module: the languages and the functions that look up texts.
-import type { AnyFacts } from "#domain/refusal.ts";
 
 export { firstPartOf } from "#domain/jobs/job-parts.ts";
 export { watermarkNumberPattern } from "#domain/jobs/watermark.ts";

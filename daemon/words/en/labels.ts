@@ -29,6 +29,13 @@ export const labels = {
   "thing.site": "site",
   "thing.terminal": "terminal",
   "thing.user": "user",
+  "thing.import": "import",
+  "thing.rule": "rule",
+  "thing.screen": "screen",
+  "thing.session": "session",
+  "thing.side": "side",
+  "thing.till": "till",
+  "thing.vouchers": "vouchers",
 
   "money.charge": "charge",
   "money.refund": "refund",

@@ -30,6 +30,13 @@ export const labels: Translation<typeof english> = {
   "thing.sheet": "feuille",
   "thing.site": "site",
   "thing.terminal": "terminal",
+  "thing.import": "import",
+  "thing.rule": "règle",
+  "thing.screen": "écran",
+  "thing.session": "session",
+  "thing.side": "face",
+  "thing.till": "caisse",
+  "thing.vouchers": "bons",
   "thing.user": "utilisateur",
 
   "money.charge": "débit",

@@ -1,5 +1,5 @@
-// Maps each refusal code to its IPP status, HTTP status and user-facing messages. No other place maps these
-// codes.
+// Maps each refusal code to its IPP status, HTTP status and user-facing messages. Its facts are declared in
+// `daemon/domain/refusal-facts.ts`.
 import { extraRefusals } from "#domain/code-list.ts";
 import type { RefusalCode } from "#domain/refusal.ts";
 import { defineRefusals, ippStatuses, type RefusalEntry, type RefusalRules } from "./refusal-entry.ts";

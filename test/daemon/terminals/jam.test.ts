@@ -59,7 +59,11 @@ test("a terminal does not ask about a changed price once its user has walked awa
   const release = life.lastId;
   life.receive({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
   life.wait(130_000);
-  life.receive({ name: "failed", id: release, problem: { refused: "price-changed", with: { total: 777 } } });
+  life.receive({
+    name: "failed",
+    id: release,
+    problem: { refused: "price-changed", with: { total: money(777) } },
+  });
   assert.equal(life.session.state.name, "idle");
 });
 
@@ -72,7 +76,7 @@ test("a terminal reports a print rule added since the job was shown, and prints 
   life.receive({
     name: "failed",
     id: life.lastId,
-    problem: { refused: "price-changed", with: { total: 100, effect: "black" } },
+    problem: { refused: "price-changed", with: { total: money(100), effect: "black" } },
   });
   assert.partialDeepStrictEqual(buildScreen(life.session, life.now), {
     state: "price-changed",

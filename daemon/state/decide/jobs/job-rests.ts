@@ -144,7 +144,7 @@ export function offerToBeginAgain(
   refusal: Refusal<"printer-not-compatible" | "document-format-not-supported">,
   ticket: Ticket,
   plan: (ticket: Ticket) => PrintWay | MissingFeatures,
-): Refusal {
+): typeof refusal {
   const printsFrom = (copy: number): boolean =>
     !("lacks" in plan({ ...ticket, resumeAt: { page: 1, copy } }));
   if (!ticket.resumeAt || !printsFrom(1)) return refusal;

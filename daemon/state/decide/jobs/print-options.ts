@@ -10,7 +10,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 
 /** Refuses options that contradict each other. */
-export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
+export function checkOptionConflicts(ticket: Ticket): Refusal<"bad-input"> | undefined {
   const finishes = finishesOf(ticket);
   if (!areCompatible(finishes)) return badInput("options", "finishes-conflict");
   if (ticket.uncollated && finishes.some(bindsSheets)) return badInput("options", "uncollated-bound");

@@ -18,7 +18,7 @@ import type { Job } from "#domain/jobs/job.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import type { QueueDriver } from "#domain/printers/queue-driver.ts";
-import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { type DocumentCode, isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import { recordOverrun } from "#state/decide/jobs/driver-passthrough.ts";
 import { answerQuery } from "#state/queries.ts";
@@ -79,7 +79,7 @@ const copierJob: DocumentFacts = {
 /** Accepts a job and records this inspection result. */
 function send(
   world: World,
-  found: DocumentFacts | RefusalCode,
+  found: DocumentFacts | DocumentCode,
   format: DocumentFormat = postScript,
   ticket: Partial<Ticket> = {},
 ): Job {

@@ -15,7 +15,7 @@ import { jobIdPrefixOf, normalizeWatermarkNumber, watermarkNumberOf } from "#dom
 import type { Rule } from "#domain/limits/print-rule.ts";
 import { defaultCapabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Queue } from "#domain/printers/printing.ts";
-import { isRefusal, type RefusalCode } from "#domain/refusal.ts";
+import { type DocumentCode, isRefusal, type RefusalCode } from "#domain/refusal.ts";
 import { keys } from "#state/storage/keys.ts";
 import { Cluster, OfflineBox } from "#test/daemon/offline/offline-box.ts";
 import {
@@ -40,7 +40,7 @@ interface Release {
   readonly rules?: readonly Rule[];
   readonly queue?: Partial<Queue>;
   readonly format?: DocumentFormat;
-  readonly facts?: DocumentFacts | RefusalCode;
+  readonly facts?: DocumentFacts | DocumentCode;
   readonly ticket?: Partial<Ticket>;
   readonly engines?: readonly ConversionEngine[];
   readonly effect?: string;

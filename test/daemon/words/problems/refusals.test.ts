@@ -188,21 +188,35 @@ test("an error message names the printer, item or time concerned, and uses a gen
   );
 });
 
-test("every validation error used in the code has a message", () => {
-  const daemon = new URL("../../../../daemon/", import.meta.url);
-  const files = readdirSync(daemon, { recursive: true, encoding: "utf8" }).filter(
-    (name) => name.endsWith(".ts") && !name.startsWith("words/"),
-  );
-  const given = files.flatMap((name) =>
-    [
-      ...readFileSync(new URL(name, daemon), "utf8").matchAll(
-        /(?:"bad-input", \{[^}]*detail: |badInput\([^,]*,\s*)"([^"]+)"/g,
-      ),
-    ].map((match) => match[1]),
-  );
-  assert.ok(given.length > 15, "the code is read");
+const daemon = new URL("../../../../daemon/", import.meta.url);
+const sources = readdirSync(daemon, { recursive: true, encoding: "utf8" })
+  .filter((name) => name.endsWith(".ts") && !name.startsWith("words/"))
+  .map((name) => readFileSync(new URL(name, daemon), "utf8"));
+
+function findInSources(pattern: RegExp): RegExpExecArray[] {
+  const found = sources.flatMap((source) => [...source.matchAll(pattern)]);
+  assert.ok(found.length > 15, "the code is read");
+  return found;
+}
+
+test("every detail of a refusal in the code has a message, and comes with the facts that it shows", () => {
+  const given = findInSources(/(?:refuse\("[\w-]+", \{[^}]*detail: |badInput\([^,;]*,\s*)"([^"]+)"([^;]*)/g);
+  const wrong = given.flatMap(([, detail, rest = ""]) => {
+    const key = `detail.${detail}`;
+    if (!isKey(key)) return key;
+    // Facts that are passed in a variable cannot be read here.
+    if (/^, (\w+\)|\.\.\.)/.test(rest)) return [];
+    const lacking = placeholdersOf(en[key]).filter((fact) => !new RegExp(`\\b${fact}\\b`).test(rest));
+    return lacking.map((fact) => `${key} without ${fact}`);
+  });
+  assert.deepEqual(wrong, []);
+});
+
+test("every kind of thing that a refusal names has a translation", () => {
+  const named = findInSources(/(?:notFound\(|refuse\("[\w-]+", \{\s*kind: )"([^"]+)"/g);
+  const keys = new Set(named.map(([, kind = ""]) => `thing.${kind.replaceAll(" ", "-")}`));
   assert.deepEqual(
-    given.filter((detail) => !isKey(`detail.${detail}`)),
+    [...keys].filter((key) => !isKey(key)),
     [],
   );
 });
