@@ -125,6 +125,7 @@ export const toRulesView = (
     version,
     at,
     by: signed.by,
+    ineffective: undefined,
     ...byNameOf(core, signerOf({ by: "", ...signed }), at ?? 0),
   });
 
