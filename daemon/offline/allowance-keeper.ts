@@ -25,7 +25,7 @@ import {
 } from "#state/limits/remaining-quota.ts";
 import { activityOf } from "#state/money/activities.ts";
 import { listLikelyBudgets } from "#state/money/purse-choice.ts";
-import { readBudget, readPurse } from "#state/money/purse-funds.ts";
+import { readBudget, readPurse, readPurseOfAccount } from "#state/money/purse-funds.ts";
 import { type Key, keys, type RecordOf } from "#state/storage/keys.ts";
 import type { DatedReader } from "#state/storage/transaction-view.ts";
 import { BudgetUse, budgetUseWindowMs } from "./budget-use.ts";
@@ -226,8 +226,8 @@ export class AllowanceKeeper {
 
   /**
    * Gives back the allowances (credit set aside for this box) that are no longer needed. That is the case if
-   * an allowance is idle, if the box was asked to return it, if its user now has unlimited credit, if it
-   * holds back free credit that has ended, or if the user's quota has shrunk below it.
+   * an allowance is idle, if the box was asked to return it, if its user now has unlimited credit, if its
+   * budget has stopped paying, if it holds back free credit that has ended, or if the user's quota has shrunk below it.
    */
   returnUnneeded(): void {
     const { copy, box, localCredit, executor, clock, idleMs, isFullyOnline, online } = this.#parts;
@@ -260,7 +260,7 @@ export class AllowanceKeeper {
     const quota = isQuotaAccount(account) ? quotaAccountAt(records, today(), account) : undefined;
     if (quota) return availableCredit(quota) < 0;
     const stored = records.get(keys.account(account));
-    if (!stored?.limited) return true;
+    if (!stored?.limited || readPurseOfAccount(records, account)?.stopped) return true;
     if (isUserAccount(account) && records.get(keys.user(ownerOf(account)))?.closed) return true;
     return sumOfGrants(listExpiredGrants(stored, today())) > stored.reserved;
   }

@@ -32,6 +32,7 @@ const reasons = {
   "bad-input": ofPrint,
   "box-cut-off": ofPayer,
   "budget-reached": { ...ofPayer, obstacle: "budget", lacks: "budget" },
+  "budget-stopped": { ...ofPayer, obstacle: "stopped-budget", lacks: "budget" },
   "credit-at-copier": ofPayer,
   "document-lost": { ...ofPrint, lacks: "document" },
   "job-field-needed": ofRule,

@@ -17,7 +17,7 @@ interface BudgetOutlook {
 }
 
 interface Funds {
-  readonly budget: Pick<Budget, "refill" | "unlimited">;
+  readonly budget: Pick<Budget, "refill" | "unlimited" | "lastDay">;
   readonly balance: Money;
 }
 
@@ -64,13 +64,14 @@ export function judgeBudget(
   return { prospect: spent.year > spent.recent && atRecentPace === undefined ? "lasts" : "uncertain" };
 }
 
-/** Returns the day when a budget will run out at its rate per open day, if that is in this year. */
+/** Returns the day when a budget will run out at its rate per open day, if that is in this year and in its life. */
 export function forecastRunningOut(
-  { budget: { refill, unlimited }, balance }: Funds,
+  { budget: { refill, unlimited, lastDay }, balance }: Funds,
   spent: number,
   { openDaysSoFar, openDaysAhead }: BudgetYear,
 ): string | undefined {
   if (unlimited || (refill && refill.span !== "year")) return undefined;
   if (spent <= 0 || balance <= 0 || openDaysSoFar < minDaysForForecast) return undefined;
-  return openDaysAhead[Math.floor((balance * openDaysSoFar) / spent)];
+  const day = openDaysAhead[Math.floor((balance * openDaysSoFar) / spent)];
+  return day !== undefined && day <= (lastDay ?? day) ? day : undefined;
 }

@@ -4,6 +4,7 @@ import { type Calendar, firstDayOfNextSpan, type Span } from "../calendar.ts";
 import type { AccountId, UserId } from "../ids.ts";
 import { type Account, postAmount } from "../money/account.ts";
 import { applyPermille, type Money, money } from "../money/money.ts";
+import type { Refusal } from "../refusal.ts";
 import type { BudgetGeneration, BudgetOwner } from "./purse.ts";
 
 export const refillWays = ["add", "fill-up"] as const;
@@ -35,6 +36,8 @@ export interface Budget extends BudgetGeneration, LocalRecord {
   readonly unlimited?: true;
   readonly refill?: Refill;
   readonly share?: Share;
+  /** The last day on which it pays, in the place's time zone. */
+  readonly lastDay?: string;
   /** The balance below which its head is warned; 0 for never. Defaults to a tenth of `funded`. */
   readonly warnBelow?: Money;
   readonly version?: number;
@@ -137,4 +140,6 @@ export interface BudgetStanding {
   readonly spendable: Money;
   readonly warnBelow: Money;
   readonly nextRefill?: string;
+  /** Set if it pays for nothing now, whatever it holds. */
+  readonly stopped?: Refusal;
 }

@@ -5,6 +5,7 @@ import type { Span } from "../calendar.ts";
 import { type AccountId, type UserId, userAccount } from "../ids.ts";
 import type { UsableAmount } from "../money/account.ts";
 import type { Money } from "../money/money.ts";
+import type { Refusal } from "../refusal.ts";
 import { foldForSearch } from "../search-text.ts";
 
 export const budgetKinds = ["department", "activity"] as const;
@@ -44,6 +45,8 @@ export interface PurseStanding {
   readonly usable?: UsableAmount;
   /** Present if a budget limits what this person spends of it. `spendable` is never more than is left of that. */
   readonly share?: ShareStanding;
+  /** Set if a budget pays for nothing now, whatever it holds. */
+  readonly stopped?: Refusal;
 }
 
 export interface ShareStanding {

@@ -56,7 +56,7 @@ export async function readInbox(
   const isUrgent = (task: TaskView): boolean => task.kind === "finding" && task.finding.level === "needs";
   const comesFirst = (task: TaskView): boolean => task.kind === "finding" && isGrave(task.finding);
   const mayResolve = (task: TaskView): boolean =>
-    (task.kind === "blocked" && task.obstacle === "budget") || hasPermission(me, "prices.change");
+    (task.kind === "blocked" && task.obstacle.endsWith("budget")) || hasPermission(me, "prices.change");
   const lists = [
     findings.filter(comesFirst),
     printers,

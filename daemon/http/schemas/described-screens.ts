@@ -7,16 +7,9 @@ import { omittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { sizeOutcomes } from "#domain/jobs/paper/size-change.ts";
 import { wayNames } from "#domain/jobs/release-step.ts";
 import { noticeEvents } from "#domain/reports/user-notification.ts";
-import {
-  facts,
-  optionalFlag,
-  optionalInt,
-  optionalMoney,
-  optionalString,
-  refusal,
-} from "./described-fields.ts";
+import { optionalFlag, optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
 import { offerView } from "./offered-pages.ts";
-import { moneyOut, optionName, purse, purseStanding, time, usableAmount } from "./shapes.ts";
+import { facts, moneyOut, optionName, purse, purseStanding, refusal, time, usableAmount } from "./shapes.ts";
 import { coinValues, copyingScreen, copyOffer, receiptScreen } from "./walk-up-screens.ts";
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);

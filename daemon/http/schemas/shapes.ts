@@ -21,6 +21,7 @@ import { type Money, money } from "#domain/money/money.ts";
 import { maxOwnGroups } from "#domain/people/group-nesting.ts";
 import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "#domain/people/login.ts";
 import type { UserCard } from "#domain/people/user.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import type { ShapeOf } from "./shape-of.ts";
 
 /**
@@ -266,6 +267,17 @@ export const usableAmount = z
   .exactOptional()
   .describe("What can be spent at this box now, if that is not `credit`.");
 
+export const facts = z
+  .record(z.string(), z.union([z.string(), z.number()]))
+  .describe("The values for the placeholders of the message.");
+export const refusal = z.object({
+  refused: z.string().describe("The code of the refusal."),
+  with: facts.exactOptional(),
+}) as z.ZodType as z.ZodType<Refusal>;
+export const stopped = refusal
+  .exactOptional()
+  .describe("Why a budget pays for nothing now, whatever it holds.");
+
 export const purseStanding = z
   .object({
     purse,
@@ -274,6 +286,7 @@ export const purseStanding = z
     credit: moneyOut.exactOptional(),
     usable: usableAmount,
     share: shareStanding.exactOptional(),
+    stopped,
   } satisfies ShapeOf<PurseStanding>)
   .describe(
     "A payer: the user's credit, the establishment or a budget. `spendable` is absent where there is no limit.",

@@ -63,6 +63,7 @@ export const budgetFields = {
       zone: "internal",
     },
   },
+  lastDay: { decidesRelease: "indirectly", isNew: true, audit: "day", label: "budget.terms.lastDay" },
   warnBelow: { decidesRelease: false, keepsEmpty: true, audit: "money", storedAs: "warnBelow" },
   within: { decidesRelease: false, ...within },
   generation: inert,

@@ -4,14 +4,16 @@ import { dateAt } from "#domain/calendar.ts";
 import { type AccountId, ownerOf, type UserId } from "#domain/ids.ts";
 import { type Budget, type BudgetAccount, listRefillSteps, type RefillStep } from "#domain/limits/budget.ts";
 import { budgetAccount, isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
-import { type Account, creditOf } from "#domain/money/account.ts";
+import { type Account, creditOf, openAccount } from "#domain/money/account.ts";
 import type { GrantPlan } from "#domain/money/grant-plan.ts";
 import { type Money, money } from "#domain/money/money.ts";
+import { type Refusal, refuse } from "#domain/refusal.ts";
+import type { RefusalFacts } from "#domain/refusal-facts.ts";
 import { describeShare } from "../limits/remaining-quota.ts";
-import { inPlaceTime } from "../place-time.ts";
+import { calendarOf, inPlaceTime } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
 import type { DatedReader } from "../storage/transaction-view.ts";
-import { budgetOfPurse, storedBudgetAccount, unitOfBudget } from "./budgets.ts";
+import { budgetOfPurse, storedBudgetAccount, titleOfBudget, unitOfBudget } from "./budgets.ts";
 import { computeCurrentCredit } from "./current-credit.ts";
 
 export interface PurseFunds<Kept extends Account = Account> {
@@ -24,6 +26,8 @@ export interface PurseFunds<Kept extends Account = Account> {
   readonly payable: Account;
   /** Whether the purse goes on paying when it is empty. A cut-off box gives its account a limit all the same. */
   readonly isUnlimited: boolean;
+  /** Set if a budget pays for nothing now, whatever it holds. Its `payable` is then empty. */
+  readonly stopped?: Refusal<"budget-stopped">;
   /** The plan by which a person receives free credit each period. */
   readonly plan?: GrantPlan | undefined;
 }
@@ -60,7 +64,21 @@ export function readBudget(view: DatedReader, budget: Budget, isMade = false): P
   const current =
     listRefillsDue(view, budget, isMade).at(-1)?.after ??
     storedBudgetAccount(view, budgetAccount(budget.owner));
+  const stopped = checkBudget(view, budget);
+  if (stopped) return { current, payable: openAccount(current.id, true), isUnlimited: false, stopped };
   return { current, payable: current, isUnlimited: budget.unlimited === true };
+}
+
+/** Says why a budget pays for nothing on a day. One check a line, in the order in which a person is told. */
+function checkBudget(
+  view: DatedReader,
+  budget: Budget,
+  day = dateAt(view.today, calendarOf(view).zone ?? "UTC"),
+): PurseFunds["stopped"] {
+  const stop = (why: Omit<RefusalFacts["budget-stopped"], "name">) =>
+    refuse("budget-stopped", { name: titleOfBudget(view, budget.owner), ...why });
+  if (budget.lastDay !== undefined && day > budget.lastDay) return stop({ lastDay: budget.lastDay });
+  return undefined;
 }
 
 /**
@@ -71,12 +89,14 @@ export function listRefillsDue(view: DatedReader, budget: Budget, isMade = false
   const account = storedBudgetAccount(view, budgetAccount(budget.owner));
   if (!budget.refill || (account.lent && !isMade)) return [];
   const refill = inPlaceTime(view, budget.refill);
-  return listRefillSteps(account, refill, dateAt(view.today, refill.zone), () => isRefilled(view, budget));
+  return listRefillSteps(account, refill, dateAt(view.today, refill.zone), (day) =>
+    isRefilledOn(view, budget, day),
+  );
 }
 
-/** A closed department or activity gets no refill. */
-export const isRefilled = (view: DatedReader, budget: Budget): boolean =>
-  !unitOfBudget(view, budget.owner).closed;
+/** A closed department or activity gets no refill, nor does a budget on a day on which it pays for nothing. */
+export const isRefilledOn = (view: DatedReader, budget: Budget, day: string): boolean =>
+  !unitOfBudget(view, budget.owner).closed && !checkBudget(view, budget, day);
 
 /** Returns what a person reads as left in a purse, within their share. Undefined if neither has a limit. */
 export function computeLeftFor(

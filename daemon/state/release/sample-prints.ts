@@ -156,6 +156,7 @@ export class SamplePrints {
     return listGainedPurses(this.#state, undefined, this.user).filter((purse) => {
       const name = budgetOwnerOf(purse)?.name ?? anyDepartment;
       if (!at || name === anyDepartment || purse === preset) return false;
+      if (readPurse(this.#state, this.user.id, purse)?.stopped) return false;
       return name === everyActivity || this.#decideAt(at, "black", { purse }).priced?.choice?.purse === purse;
     });
   }

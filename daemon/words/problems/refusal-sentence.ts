@@ -142,7 +142,8 @@ function formatNumber(
 
 /** A string is shown as it is, unless it is a day, a keyword or an encoded value. */
 function formatString(language: Language, name: keyof AnyFacts, fact: string, currency: string): string {
-  if (name === "renews" && /^\d+-\d+-\d+$/.test(fact)) return formatIsoDay(language, fact);
+  if ((name === "renews" || name === "lastDay") && /^\d+-\d+-\d+$/.test(fact))
+    return formatIsoDay(language, fact);
   if (name === "effect") return effectText(language, fact);
   if (name === "conditions")
     return joinConditions(

@@ -401,6 +401,12 @@ export const refusalRules = {
       left: ["name", "left"],
     },
   },
+  "budget-stopped": {
+    ipp: "client-error-account-closed",
+    http: 403,
+    reason: "account-closed",
+    more: { "ended-credit": ["name", "lastDay", "allowsCredit"], ended: ["name", "lastDay"] },
+  },
   "purse-not-allowed": {
     ipp: "client-error-account-authorization-failed",
     http: 403,

@@ -116,6 +116,15 @@ function PrinterLine({ task: { printer, title, alert, waiting } }: TaskOf<"print
   );
 }
 
+const pagesOfObstacles: Record<TaskOf<"blocked">["task"]["obstacle"], string> = {
+  right: "/admin/who-may-what",
+  rule: "/admin/rules",
+  quota: "/admin/who-may-what",
+  budget: "/admin/budgets",
+  "stopped-budget": "/admin/budgets",
+  credit: "/admin/who-may-what",
+};
+
 function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions } }: TaskOf<"blocked">) {
   const { say, language } = useWords();
   const names = [...units, ...(moreUnits > 0 ? [say("home.blocked.others", { n: moreUnits })] : [])];
@@ -130,11 +139,7 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions
         hasExceptions && say("home.blocked.except"),
       ]}
     >
-      <TaskLink
-        href={obstacle === "budget" || obstacle === "rule" ? `/admin/${obstacle}s` : "/admin/who-may-what"}
-      >
-        {say(`home.blocked.${obstacle}.fix`)}
-      </TaskLink>
+      <TaskLink href={pagesOfObstacles[obstacle]}>{say(`home.blocked.${obstacle}.fix`)}</TaskLink>
     </TaskLine>
   );
 }

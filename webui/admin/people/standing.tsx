@@ -11,6 +11,7 @@ const tones = {
   rule: "needs",
   quota: "needs",
   budget: "needs",
+  "stopped-budget": "needs",
   credit: "needs",
   "quota-used-up": "waiting",
   "can-print": "ready",

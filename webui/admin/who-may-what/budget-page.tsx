@@ -10,9 +10,10 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { PendingPage, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
-import { isRunningOut } from "#shared/money/budget-balance.tsx";
+import { findBudgetWarning } from "#shared/money/budget-balance.tsx";
 import { BudgetMembers, BudgetSpenders, useBudgetUse } from "#shared/money/budget-use.tsx";
 import { useApi } from "#shared/queries.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -28,12 +29,13 @@ interface Props {
 }
 
 export function BudgetPage() {
-  const { say } = useWords();
+  const { say, language, currency } = useWords();
   const purse = decodeURIComponent(useParams<{ name: string }>().name);
   // An address that names no kind of budget means that of a department.
   const [kind, ...rest] = /^(department|activity):/.test(purse) ? purse.split(":") : ["department", purse];
   const params = { kind: kind as BudgetView["kind"], name: rest.join(":") };
   const { data: budget, error } = useApi("GET /api/v1/budgets/{kind}/{name}", { params });
+  const warning = budget && findBudgetWarning(budget);
   return (
     <>
       <RecordHead
@@ -43,14 +45,17 @@ export function BudgetPage() {
         ]}
         title={say("budget.title.of", { name: budget?.title ?? params.name })}
         state={
-          budget &&
-          isRunningOut(budget) && (
+          warning && (
             <StatusBadge tone="needs" isPill>
-              {say(budget.balance > 0 ? "budget.low" : "budget.empty")}
+              {say(warning)}
             </StatusBadge>
           )
         }
-        subtitle={budget && say(budget.pays ? "cli.budget.pays" : "cli.budget.pays-when-chosen")}
+        subtitle={
+          budget?.stopped
+            ? refusalSentence(language, budget.stopped, currency)
+            : budget && say(budget.pays ? "cli.budget.pays" : "cli.budget.pays-when-chosen")
+        }
       >
         {budget && <BudgetActs budget={budget} />}
       </RecordHead>

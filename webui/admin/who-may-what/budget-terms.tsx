@@ -56,7 +56,7 @@ function useSaving({ kind, name, version }: BudgetView) {
 }
 
 export function BudgetTerms({ budget }: Props) {
-  const { say, money } = useWords();
+  const { say, money, calendarDay } = useWords();
   const saving = useSaving(budget);
   const editSwitch = (term: "pays" | "unlimited") => (
     <ValueFact<boolean>
@@ -73,6 +73,21 @@ export function BudgetTerms({ budget }: Props) {
     groups: budget.kind === "department" && <GroupsFact budget={budget} />,
     refill: <RefillFact budget={budget} />,
     share: <ShareFact budget={budget} />,
+    lastDay: (
+      <ValueFact<string>
+        label={say("budget.terms.lastDay")}
+        value={budget.lastDay ?? ""}
+        format={(day) => day && calendarDay(day)}
+        {...saving<string>("lastDay", (day) => day || null)}
+      >
+        {(bound) => (
+          <>
+            <TextField type="date" aria-label={say("budget.terms.lastDay")} {...bound} />
+            <Hint>{say("budget.terms.lastDay.hint")}</Hint>
+          </>
+        )}
+      </ValueFact>
+    ),
     pays: editSwitch("pays"),
     unlimited: editSwitch("unlimited"),
     warnBelow: (

@@ -6,7 +6,7 @@ import { AddButton } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
-import { isRunningOut } from "#shared/money/budget-balance.tsx";
+import { findBudgetWarning } from "#shared/money/budget-balance.tsx";
 import { useApi } from "#shared/queries.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
@@ -90,7 +90,7 @@ function shareSpent({ balance, outlook }: BudgetView): number {
 }
 
 const isAtRisk = (budget: BudgetView): boolean =>
-  isRunningOut(budget) || budget.outlook?.prospect === "runs-out";
+  !budget.stopped && (findBudgetWarning(budget) !== undefined || budget.outlook?.prospect === "runs-out");
 
 interface TableProps {
   readonly budgets: readonly BudgetView[] | undefined;
@@ -115,10 +115,10 @@ export function BudgetTable({ budgets, isBrief }: TableProps) {
 
 function describeProspect({ say, language }: Words, budget: BudgetView): string {
   const { prospect = "uncertain", runsOut = "" } = budget.outlook ?? {};
-  if (prospect === "empty") return say("budget.empty");
+  if (prospect === "empty" || budget.stopped) return say(findBudgetWarning(budget) ?? "budget.empty");
   if (prospect === "runs-out")
     return say("costs.runs-out", { month: formatMonth(language, runsOut.slice(0, 7)) });
-  return say(isRunningOut(budget) ? "budget.low" : `budget.prospect.${prospect}`);
+  return say(findBudgetWarning(budget) ?? `budget.prospect.${prospect}`);
 }
 
 function buildFigureColumns(words: Words): Column<BudgetView>[] {
@@ -145,7 +145,11 @@ function buildFigureColumns(words: Words): Column<BudgetView>[] {
       head: say("budget.head.prospect"),
       text: (budget) => describeProspect(words, budget),
       tone: (budget) =>
-        isAtRisk(budget) ? "waiting" : budget.outlook?.prospect === "uncertain" ? "unknown" : "ready",
+        isAtRisk(budget)
+          ? "waiting"
+          : budget.stopped || budget.outlook?.prospect === "uncertain"
+            ? "unknown"
+            : "ready",
       appended: true,
     },
   ];

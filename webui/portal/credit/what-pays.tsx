@@ -26,7 +26,11 @@ export function describeWhatPays(
   if (payer && !offered)
     return [
       say("portal.payer.budget", { name: payerLabel(language, payer) }),
-      payer.spendable === undefined ? say("portal.unlimited") : money(payer.credit ?? payer.spendable),
+      payer.stopped
+        ? say("budget.stopped")
+        : payer.spendable === undefined
+          ? say("portal.unlimited")
+          : money(payer.credit ?? payer.spendable),
     ];
   const measure = measures.find((each) => offered?.left[each] !== undefined);
   const left = (measure && offered?.left[measure]) ?? 0;
@@ -41,7 +45,7 @@ export function OfferedRemainder({ me: { offered, limited, credit, payer } }: { 
   if (!offered || Object.values(offered.left).every((left) => left === 0)) return null;
   return (
     <Text size="sm" className="figures">
-      {payer && `${say("refused.budget-reached")} `}
+      {payer && `${say(`refused.budget-${payer.stopped ? "stopped" : "reached"}`)} `}
       {say(`portal.offered.${offered.beyond}`, {
         left: describeRemainder(words, offered.left),
         credit: limited ? money(credit) : say("portal.unlimited"),

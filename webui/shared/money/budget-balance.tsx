@@ -1,21 +1,26 @@
 // A budget's balance, with what is reserved of it and its next refill.
 import { Group, Text } from "@mantine/core";
 import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
-import { formatDay } from "#words/format.ts";
 import { useWords, type Words } from "../languages/words.tsx";
 import { Hint, StatusBadge } from "../layout/states.tsx";
 
-export const isRunningOut = ({ balance, warnBelow, unlimited }: BudgetView): boolean =>
-  !unlimited && (balance <= 0 || balance < warnBelow);
+/** Returns the text of what is amiss with a budget, if anything is. */
+export function findBudgetWarning({ balance, warnBelow, unlimited, stopped }: BudgetView) {
+  if (stopped) return "budget.stopped";
+  if (unlimited) return undefined;
+  if (balance <= 0) return "budget.empty";
+  return balance < warnBelow ? "budget.low" : undefined;
+}
 
 export function BudgetBalance({ budget }: { readonly budget: BudgetView }) {
-  const { say, money, language } = useWords();
-  const { balance, reserved, unlimited, refill } = budget;
+  const { say, money, calendarDay } = useWords();
+  const { balance, reserved, unlimited, refill, lastDay } = budget;
+  const warning = findBudgetWarning(budget);
   const notes = [
     reserved > 0 && say("portal.reserved", { amount: money(reserved) }),
     unlimited && say("budget.terms.unlimited"),
-    refill?.next !== undefined &&
-      say("budget.refill.next", { day: formatDay(language, Date.parse(refill.next), "UTC") }),
+    refill?.next !== undefined && say("budget.refill.next", { day: calendarDay(refill.next) }),
+    lastDay !== undefined && say("budget.pays-until", { day: calendarDay(lastDay) }),
   ].filter((note) => note !== false);
   return (
     <div>
@@ -23,9 +28,7 @@ export function BudgetBalance({ budget }: { readonly budget: BudgetView }) {
         <Text className="figures" fz={32} fw={650} lh={1.15}>
           {money(balance)}
         </Text>
-        {isRunningOut(budget) && (
-          <StatusBadge tone="needs">{say(balance > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
-        )}
+        {warning && <StatusBadge tone="needs">{say(warning)}</StatusBadge>}
       </Group>
       <Hint>{notes.join(" · ")}</Hint>
     </div>

@@ -69,14 +69,16 @@ export const budgetCommands = noun("budget", [
       code: text("cli.option.budget-code"),
       ...refillOptions,
       ...shareOptions,
+      "last-day": text("cli.option.budget-last-day"),
       "warn-below": amount("cli.option.budget-warn-below"),
     },
     route: "PATCH /api/v1/budgets/{kind}/{name}",
-    input: ({ pays, group, everybody, unlimited, code, warnBelow, ...others }) => ({
+    input: ({ pays, group, everybody, unlimited, code, lastDay, warnBelow, ...others }) => ({
       pays,
       groups: parseGroups(group, everybody),
       unlimited,
       code,
+      lastDay: lastDay === "" ? null : lastDay,
       warnBelow,
       refill: parseRefill(others),
       share: parseShare(others),
@@ -102,7 +104,11 @@ export const budgetCommands = noun("budget", [
       list(budgets, "cli.budget.none", [
         ["budget.head.name", "purse"],
         ["budget.head.balance", { money: "balance" }, "right"],
-        ["budget.head.pays", ({ pays }) => say(pays ? "budget.pays.always" : "budget.pays.chosen")],
+        [
+          "budget.head.pays",
+          ({ pays, stopped }) =>
+            say(stopped ? "budget.stopped" : pays ? "budget.pays.always" : "budget.pays.chosen"),
+        ],
         ["budget.head.code", "code"],
       ]),
       convertible.map(({ kind, name, left }) =>
@@ -171,10 +177,12 @@ function parseShare({
 
 function describe({ say, money }: Context, budget: BudgetView): Lines {
   const { title, balance, reserved, lent, pays, unlimited, code, refill, share, manager, warnBelow } = budget;
+  const { lastDay, stopped } = budget;
   return [
     say("cli.budget.balance", { name: title, balance: money(balance) }),
     reserved + lent > 0 && say("cli.budget.set-aside", { amount: money(reserved + lent) }),
-    say(pays ? "cli.budget.pays" : "cli.budget.pays-when-chosen"),
+    say(stopped ? "budget.stopped" : pays ? "cli.budget.pays" : "cli.budget.pays-when-chosen"),
+    lastDay !== undefined && say("budget.pays-until", { day: lastDay }),
     budget.groups &&
       say("cli.budget.groups", { groups: budget.groups.join(", ") || say("budget.groups.none") }),
     unlimited && say("cli.budget.unlimited"),

@@ -12,6 +12,7 @@ import {
   moneyOut,
   purse,
   queryBoolean,
+  stopped,
   text,
   typedLogin,
   version,
@@ -33,6 +34,8 @@ const budgetGroups = z
   .array(text)
   .max(100)
   .describe("The groups of its department that a budget pays for. `null` stands for everybody there.");
+
+const lastDay = z.iso.date().describe("The last day on which a budget pays. `null` removes it.");
 
 const refill = z.strictObject({ way, amount, ceiling: amount.exactOptional(), span });
 /** What differs between budgets that are opened together. `manager` is the login of the head. */
@@ -70,6 +73,8 @@ export const budgetView = z
       .object({ amount: moneyOut, span })
       .exactOptional()
       .describe("The most that one member may spend in a period. Its head is not bound."),
+    lastDay: lastDay.exactOptional(),
+    stopped,
     warnBelow: moneyOut.describe("The balance below which its head is warned."),
     manager: z.string().exactOptional().describe("The login of its head."),
     managerName: z.string().exactOptional(),
@@ -167,6 +172,7 @@ export const budgetRoutes = defineRoutes("books", {
         .nullable()
         .exactOptional()
         .describe("The most that one member may spend in a period. `null` removes that limit."),
+      lastDay: lastDay.nullable().exactOptional(),
       warnBelow: amount
         .nullable()
         .exactOptional()

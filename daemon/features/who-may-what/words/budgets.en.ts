@@ -43,6 +43,7 @@ export const budgets = {
   "cli.option.budget-pays": "It pays for its members wherever nothing else is set or chosen",
   "cli.option.budget-unlimited": "It goes on paying when it is empty",
   "cli.option.budget-code": "Its accounting code",
+  "cli.option.budget-last-day": "The last day on which it pays, like 2027-06-30. An empty value removes it",
   "cli.option.budget-add": "Add this amount each period, like 50.00",
   "cli.option.budget-ceiling": "With --add: the balance beyond which nothing is added",
   "cli.option.budget-fill-up": "Raise the balance to this amount each period",
@@ -140,6 +141,8 @@ export const budgets = {
   "budget.prospect.unlimited": "Pays even when empty",
   "budget.low": "Running out",
   "budget.empty": "Empty",
+  "budget.stopped": "No longer pays",
+  "budget.pays-until": "Pays until {day}",
   "budget.use": "Members and spending",
   "budget.manager": "Head",
   "budget.manager.hint": "The head sees this budget in the portal and chooses its members.",
@@ -151,6 +154,9 @@ export const budgets = {
   "budget.terms.pays": "Pays for its members by default",
   "budget.terms.unlimited": "Keeps paying when empty",
   "budget.terms.code": "Accounting code",
+  "budget.terms.lastDay": "Last day",
+  "budget.terms.lastDay.hint":
+    "After this day it pays for nothing and is not refilled. What is left stays in it.",
   "budget.terms.warn": "Warn the head below",
   "doctor.budget-open": {
     one: "{n} person of “{group}” has their own credit, but can spend a budget: {names}.",

@@ -46,6 +46,7 @@ export const budgets: Translation<typeof english> = {
   "cli.option.budget-pays": "Il paie pour ses membres quand rien d'autre n'est réglé ni choisi",
   "cli.option.budget-unlimited": "Il continue de payer une fois épuisé",
   "cli.option.budget-code": "Son code comptable",
+  "cli.option.budget-last-day": "Le dernier jour où il paie, comme 2027-06-30. Une valeur vide le supprime",
   "cli.option.budget-add": "Ajouter ce montant à chaque période, comme 50,00",
   "cli.option.budget-ceiling": "Avec --add : le solde au-delà duquel rien n'est ajouté",
   "cli.option.budget-fill-up": "Compléter le solde jusqu'à ce montant à chaque période",
@@ -145,6 +146,8 @@ export const budgets: Translation<typeof english> = {
   "budget.prospect.unlimited": "Paie même vide",
   "budget.low": "Bientôt épuisé",
   "budget.empty": "Vide",
+  "budget.stopped": "Ne paie plus",
+  "budget.pays-until": "Paie jusqu'au {day}",
   "budget.use": "Membres et dépenses",
   "budget.manager": "Responsable",
   "budget.manager.hint": "Le responsable suit ce budget dans le portail et choisit ses membres.",
@@ -156,6 +159,9 @@ export const budgets: Translation<typeof english> = {
   "budget.terms.pays": "Paie pour ses membres par défaut",
   "budget.terms.unlimited": "Continue de payer une fois vide",
   "budget.terms.code": "Code comptable",
+  "budget.terms.lastDay": "Dernier jour",
+  "budget.terms.lastDay.hint":
+    "Après ce jour, il ne paie plus rien et n'est plus renouvelé. Son solde y reste.",
   "budget.terms.warn": "Prévenir le responsable sous",
   "doctor.budget-open": {
     one: "{n} personne de « {group} » a son crédit, mais peut dépenser un budget : {names}.",

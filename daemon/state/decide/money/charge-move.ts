@@ -214,8 +214,10 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
   if (isRefusal(purse)) return purse;
   const former = unitsOfCharge(rows).activity;
   const owner = budgetOwnerOf(purse);
-  const account = owner && readPurse(view, user.id, purse)?.payable;
-  const beyond = account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
+  const { payable: account, stopped } = readPurse(view, user.id, purse) ?? {};
+  if (stopped) return stopped;
+  const beyond =
+    owner && account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
   if (beyond) return addFacts(beyond, { payer: titleOfBudget(view, owner) });
   const activity = owner?.kind === "activity" ? owner.name : former;
   const ofUnits =

@@ -155,7 +155,7 @@ function holdInPurse(
 function checkFunds(
   view: View,
   user: User,
-  { payable: account }: PurseFunds,
+  { payable: account, stopped }: PurseFunds,
   priced: PricedPages,
   recalled: true | undefined,
 ): ReleaseRefusal | undefined {
@@ -163,6 +163,7 @@ function checkFunds(
   const owner = budgetOwnerOf(purse);
   const short = checkSpendable(account, amount);
   if (!owner) return short;
+  if (short && stopped) return addFacts(stopped, mentionCredit(view, user));
   return (
     checkShare(view, user, { owner, account, amount }, recalled) ??
     (short &&
@@ -241,11 +242,14 @@ function describeShortage(view: KeyReader, user: User, { owner, account, amount 
     missing,
     ...defined({
       manager: manager && manager !== user.id ? view.get(keys.user(manager))?.name : undefined,
-      allowsCredit: findPresetPurse(view, user, undefined).allowsCredit ? (1 as const) : undefined,
+      ...mentionCredit(view, user),
       lent: !account.lent && account.allowances >= missing ? account.allowances : undefined,
     }),
   };
 }
+
+const mentionCredit = (view: KeyReader, user: User): { readonly allowsCredit?: 1 } =>
+  findPresetPurse(view, user, undefined).allowsCredit ? { allowsCredit: 1 } : {};
 
 /** Adds to a budget's refusal that the user could take offered pages instead. */
 function mentionOffer(

@@ -21,7 +21,7 @@ import {
 import { type LongWork, mapInSteps } from "#domain/long-work.ts";
 import { type Account, spendableCredit } from "#domain/money/account.ts";
 import { sumSlicesAgainst } from "#domain/money/copier-slice.ts";
-import { money } from "#domain/money/money.ts";
+import { money, zero } from "#domain/money/money.ts";
 import { everyActivity } from "#domain/people/organisational-unit.ts";
 import type { User } from "#domain/people/user.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
@@ -48,7 +48,7 @@ import {
 } from "#state/money/purse-choice.ts";
 import {
   computeLeftFor,
-  isRefilled,
+  isRefilledOn,
   listRefillsDue,
   readBudget,
   readPurse,
@@ -216,7 +216,9 @@ function listPurses(
   const purses = new Set([preset.purse, ...listOwnPurses(state, user), ...open.slice(0, maxOpenBudgets)]);
   return {
     preset,
-    choices: [...purses].map((purse) => describePurse(state, id, purse)),
+    choices: [...purses]
+      .map((purse) => describePurse(state, id, purse))
+      .filter(({ purse, stopped }) => !stopped || purse === preset.purse || purse === chosen),
     hasMore: open.length > maxOpenBudgets,
   };
 }
@@ -239,7 +241,7 @@ function listActivityBudgets(
   const list = (budgets: readonly Budget[]): Purse[] =>
     budgets
       .values()
-      .filter(({ owner }) => isBudgetMember(state, user, owner))
+      .filter((budget) => isBudgetMember(state, user, budget.owner) && !readBudget(state, budget).stopped)
       .take(maxOpenBudgets + 1)
       .map(({ owner }) => toBudgetName(owner))
       .toArray();
@@ -280,6 +282,7 @@ export function describePurse(
       limits.push(spendableCredit(recall(account)) - sumCopying(account));
   const title = budget && titleOfBudget(state, budget.owner);
   if (limits.length === 0) return { purse, ...defined({ title }) };
+  if (funds?.stopped) return { purse, spendable: zero, ...defined({ title }), stopped: funds.stopped };
   const spendable = money(Math.max(0, Math.min(...limits)));
   const standing = {
     purse,
@@ -293,7 +296,8 @@ export function describePurse(
 }
 
 function describeBudget(state: StateReader, budget: Budget): BudgetStanding {
-  const { current, payable } = readBudget(state, budget);
+  const { current, payable, stopped } = readBudget(state, budget);
+  const next = budget.refill && current.nextRefill;
   return {
     budget,
     title: titleOfBudget(state, budget.owner),
@@ -305,7 +309,8 @@ function describeBudget(state: StateReader, budget: Budget): BudgetStanding {
     warnBelow: warningLevelOf(budget, current),
     ...defined({
       manager: unitOfBudget(state, budget.owner).manager,
-      nextRefill: budget.refill && isRefilled(state, budget) ? current.nextRefill : undefined,
+      nextRefill: next && isRefilledOn(state, budget, next) ? next : undefined,
+      stopped,
     }),
   };
 }

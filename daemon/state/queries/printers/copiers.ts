@@ -153,7 +153,7 @@ function computeTermsOf(
     (each === "scan" ||
       each === "fax" ||
       (each === "copy" ? black.verdict?.allowed : colored.verdict?.allowsColor) === true);
-  const session = { box: copier.box, silentBoxes };
+  const { spendable: credit, stopped } = describePurse(state, id, purse, { box: copier.box, silentBoxes });
   const terms: CopierTerms = {
     functions: isCopierOpenAt(state, copier, state.at, user) ? copierFunctions.filter(isAllowed) : [],
     ...priceRun(state, { copier, user, sides: run, activity: chosen.activity }, nextCopies),
@@ -162,8 +162,8 @@ function computeTermsOf(
       ? { isCutOff: true }
       : {}),
     ...defined({
-      refusal: black.verdict?.refusal,
-      credit: describePurse(state, id, purse, session).spendable,
+      refusal: black.verdict?.refusal ?? stopped,
+      credit,
       owed: purse === "credit" ? state.get(keys.account(userAccount(id)))?.owed : undefined,
       sitePaysRunOn: copier.sitePaysRunOn,
       countedActivity: activity,

@@ -145,7 +145,16 @@ const quota = { limits: { pages: 9, color: 5, amount: 900 }, span: "month", zone
 const letters = { kind: "department", name: "letters" };
 const refill = { amount: 10_000, ceiling: 90_000, span: "month", zone };
 const share = { amount: 500, span: "week", zone };
-const terms = { pays: true, groups: ["staff"], code: "L1", unlimited: true, share, warnBelow: 100, within };
+const terms = {
+  pays: true,
+  groups: ["staff"],
+  code: "L1",
+  unlimited: true,
+  share,
+  lastDay: "2030-06-30",
+  warnBelow: 100,
+  within,
+};
 const paidByLetters = { pays: "department:letters", forbidsCredit: true };
 const when = {
   groups: ["staff"],

@@ -34,15 +34,22 @@ const terms: {
   pays: fc.boolean(),
   groups: fc.constant(null),
   code: fc.constant("L-1"),
-  unlimited: fc.boolean(),
+  unlimited: fc.constant(true),
   refill: fc.record({ ...period, way: fc.constantFrom("add", "fill-up") }),
   share: fc.record(period),
   warnBelow: amount,
+  lastDay: fc.constantFrom("2026-01-04", "2026-01-05", "2026-02-13", "2026-02-14"),
 };
 
 const purses = fc.record({
-  purse: fc.constantFrom<Purse>("credit", toBudgetName(letters)),
-  change: fc.record(terms, { requiredKeys: [] }),
+  purse: fc.constantFrom<Purse>("credit", toBudgetName(letters), toBudgetName(letters)),
+  // Few terms at once, so that one which stops a budget does not hide the others.
+  change: fc
+    .tuple(
+      fc.record(terms),
+      fc.subarray(Object.keys(terms) as (keyof BudgetChange)[], { minLength: 1, maxLength: 3 }),
+    )
+    .map(([all, names]): BudgetChange => Object.fromEntries(names.map((name) => [name, all[name]]))),
   funded: amount,
   overdraft: fc.constantFrom(money(0), money(700)),
   grant: fc.option(amount),
@@ -168,6 +175,6 @@ test("prints, copies, scans, orders, moved charges, allowances, screens and samp
     const { granted } = world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
     assert.ok(granted <= (whole ?? 0), "a box is lent no more than can be spent");
   };
-  fc.assert(fc.property(purses, check), { numRuns: 80 });
+  fc.assert(fc.property(purses, check), { numRuns: 100 });
   assert.equal(seen.size, 5, [...seen].join());
 });

@@ -56,7 +56,7 @@ const toPricesLink = (label: string): ReactNode => (
 /** Payers are set for groups, and everybody is none. */
 function payerWord(card: Card): Part["toWord"] {
   if (card.name === everybody) return undefined;
-  const tone = card.obstacle === "credit" || card.obstacle === "budget" ? "danger" : undefined;
+  const tone = card.obstacle === "credit" || card.obstacle?.endsWith("budget") ? "danger" : undefined;
   return (label) => (
     <Word needs="local.change" about="payer" of={card.title} label={label} tone={tone}>
       <PayerWordForm owner={card} card={card} />

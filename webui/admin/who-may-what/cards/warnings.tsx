@@ -98,11 +98,12 @@ function ObstacleButtons({ card }: CardProps) {
   if (name === everybody) return null;
   return (
     <>
-      {obstacle === "credit" ? (
+      {obstacle === "credit" && (
         <Edit about="quota" of={title} label={say("may.mend.offer")}>
           <QuotaForm owner={card} offers />
         </Edit>
-      ) : (
+      )}
+      {obstacle === "budget" && (
         <Edit about="budget" of={title} label={say("may.mend.go-on")}>
           <EmptyBudgetForm card={card} />
         </Edit>
