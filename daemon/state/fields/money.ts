@@ -1,6 +1,6 @@
 // The fields of prices, tills, payment contracts and the bookkeeper's settings. `field-table.ts` explains the
 // entries.
-import { forEachAmount, type PriceProfile, type Prices } from "#domain/jobs/charges/price.ts";
+import { amountFacts, forEachAmount, type PriceProfile, type Prices } from "#domain/jobs/charges/price.ts";
 import { type AccountNumbers, accountRoles, type BookkeepingSettings } from "#domain/money/bookkeeping.ts";
 import type { GrantPlan } from "#domain/money/grant-plan.ts";
 import { showMoney } from "#domain/money/money.ts";
@@ -14,7 +14,9 @@ const unlessNeutral = (permille: number | undefined) => (permille === 1_000 ? un
 const prices = {
   mono: { audit: "money", storedAs: "mono" },
   color: { audit: "money", storedAs: "color" },
-  ...forEachAmount((name) => ({ audit: "money", storedAs: name, read: unless(0) }) as const),
+  ...forEachAmount(
+    (name) => ({ ...amountFacts[name], audit: "money", storedAs: name, read: unless(0) }) as const,
+  ),
   duplex: { audit: "permille", storedAs: "duplex", read: unlessNeutral },
   sizes: [
     { audit: "permille", storedAs: "a3", read: ({ a3 }) => unlessNeutral(a3) },

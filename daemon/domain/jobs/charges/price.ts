@@ -45,14 +45,18 @@ import {
   type Tariff,
 } from "./size-price.ts";
 
-/** The amounts of a profile that are 0 unless set. The audit log, `quoin price` and the console follow this list. */
-export const priceAmounts = [
+/**
+ * The amounts of a profile that are 0 unless set. The audit log, `quoin price` and the console follow this table.
+ * One that `isNew` is refused until every box is updated.
+ */
+export const amountFacts = {
   // Price per sheet of paper, of any size.
-  "sheet",
+  sheet: {},
   // Price per stapled or punched copy, unless `finishes` has its own price for that.
-  "finishing",
-] as const;
-export type PriceAmount = (typeof priceAmounts)[number];
+  finishing: {},
+} as const satisfies Record<string, { readonly isNew?: true }>;
+export type PriceAmount = keyof typeof amountFacts;
+export const priceAmounts = Object.keys(amountFacts) as readonly PriceAmount[];
 
 export const forEachAmount = <Value>(toValue: (name: PriceAmount) => Value): Record<PriceAmount, Value> =>
   Object.fromEntries(priceAmounts.map((name) => [name, toValue(name)])) as Record<PriceAmount, Value>;
