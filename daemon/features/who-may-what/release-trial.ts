@@ -4,7 +4,7 @@ import type { Core } from "#core.ts";
 import { defined } from "#domain/defined.ts";
 import type { Quote } from "#domain/jobs/charges/price.ts";
 import { reasonOfRefusal, stepTopics } from "#domain/jobs/release-refusals.ts";
-import { type Explanation, type ReleaseStep } from "#domain/jobs/release-step.ts";
+import type { Explanation, ReleaseStep } from "#domain/jobs/release-step.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";

@@ -21,7 +21,12 @@ import { allLanguages } from "#words/languages.ts";
 import { faultHttpStatus, faultIppStatus, faultSentence, faults } from "#words/problems/faults.ts";
 import { ippStatuses, type RefusalRules } from "#words/problems/refusal-entry.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
-import { refusalHttpStatus, refusalIppStatus, refusalRules, refusals } from "#words/problems/refusals.ts";
+import {
+  refusalHttpStatus,
+  refusalIppStatus,
+  type refusalRules,
+  refusals,
+} from "#words/problems/refusals.ts";
 import { isKey, languages } from "#words/say.ts";
 import type { Catalogue, Placeholders } from "#words/shape.ts";
 
