@@ -128,7 +128,7 @@ export function missingSentence(
 /** Returns "Insert 0.20" if that is all that keeps a visitor's print from starting. */
 export function insertSentence(words: CopyWording, screen: VisitorScreen): string | undefined {
   const { problem } = screen;
-  const missing = isRefusedAs(problem, "account-limit-reached") ? problem.with.missing : undefined;
+  const missing = isRefusedAs(problem, "account-limit-reached") ? problem.with?.missing : undefined;
   return screen.slot && missing !== undefined ? missingSentence(words, screen, missing) : undefined;
 }
 
