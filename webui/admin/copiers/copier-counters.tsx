@@ -1,13 +1,13 @@
 // Shows which features (colour, paper sizes, scans…) a copier's page counters can tell apart, how that is
 // known for each feature, and for which features it is unknown.
+
 import { Stack, Text } from "@mantine/core";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { counterFeatures } from "#words/choices.ts";
 import { Facts } from "../parts/facts.tsx";
 
 type Feature = keyof CopierView["counters"];
-
-const features: readonly Feature[] = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"];
 
 export function CopierCounters({
   copier: { counters, countersFound, interface: copierInterface },
@@ -29,7 +29,9 @@ export function CopierCounters({
       {!countersFound && copierInterface !== "coin-box" && (
         <Text size="sm">{say("admin.copier.counters.expected")}</Text>
       )}
-      <Facts facts={features.map((feature) => [say(`copier.feature.${feature}`), describe(feature)])} />
+      <Facts
+        facts={counterFeatures.map((feature) => [say(`copier.feature.${feature}`), describe(feature)])}
+      />
     </Stack>
   );
 }

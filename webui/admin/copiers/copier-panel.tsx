@@ -1,4 +1,5 @@
 // Sign-in on a copier's own panel: turns it on, shows what to type into the copier, and tests it.
+
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { CopierView, PanelView } from "#features/copiers/routes.ts";
@@ -9,6 +10,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
+import { cardNotations } from "#words/choices.ts";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
@@ -22,7 +24,6 @@ const makeTitles: Readonly<Record<Exclude<PanelView["make"], "other">, string>> 
   sharp: "Sharp",
   xerox: "Xerox",
 };
-const notations = ["same", "reversed", "decimal", "decimal-reversed", "hex", "hex-reversed"] as const;
 
 /** Somebody who sets a copier up watches for its requests. */
 const pollMs = 3_000;
@@ -93,7 +94,7 @@ function PanelChoices({ panel, change }: PanelProps & { readonly change: (change
       />
       <NativeSelectField
         label={say("panel.cards")}
-        data={optionsOf("panel.cards", notations)}
+        data={optionsOf("panel.cards", cardNotations)}
         value={panel.cards}
         change={(cards) => change({ cards })}
       />

@@ -4,22 +4,6 @@ import type { PrinterView } from "#features/printers/routes/printers.ts";
 
 export type OptionName = OptionChoiceView["name"];
 
-/** The options other than finishing, each with the value that means "not set". */
-const unsetValues: Partial<Record<OptionName, string>> = {
-  paperType: "auto",
-  tray: "auto",
-  outputBin: "auto",
-  collation: "collated",
-  orientation: "auto",
-  scaling: "auto",
-};
-
-/** Returns the value that means "not set" for an option. */
-export const unsetValue = (name: OptionName): string => unsetValues[name] ?? "none";
-
-/** Says whether an option is a kind of finishing, such as stapling. */
-export const isFinishKind = (name: OptionName): boolean => unsetValues[name] === undefined;
-
 /** Collects, for each option, all values that at least one of these printers supports. */
 export function collectOptions(printers: readonly PrinterView[]): ReadonlyMap<OptionName, readonly string[]> {
   const options = new Map<OptionName, readonly string[]>();

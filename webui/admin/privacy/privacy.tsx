@@ -8,6 +8,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { PendingPage } from "#shared/layout/states.tsx";
 import { maximumOf } from "#shared/limits.ts";
 import { apiQuery } from "#shared/queries.ts";
+import { retentionKinds } from "#words/choices.ts";
 import { formatDay } from "#words/format.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -15,7 +16,6 @@ import { Slot } from "../parts/frame/slots.tsx";
 import { SettingGroup } from "../parts/settings/setting-group.tsx";
 import { SettingGroupLink } from "../parts/settings/setting-link.tsx";
 
-const kinds = ["titles", "history", "log", "money", "backups"] as const;
 const maxDays = maximumOf("PATCH /api/v1/privacy", "history");
 
 export const privacyQuery = apiQuery("GET /api/v1/privacy");
@@ -29,7 +29,7 @@ export function PrivacySections() {
     <Stack>
       <Section title={say("privacy.kept")} id="privacy">
         <Facts>
-          {kinds.map((kind) => (
+          {retentionKinds.map((kind) => (
             <RetentionFact key={kind} kind={kind} days={data[kind]} />
           ))}
           {(["leavers", "sessions", "secrets"] as const).map((kind) => (
@@ -45,7 +45,13 @@ export function PrivacySections() {
   );
 }
 
-function RetentionFact({ kind, days }: { readonly kind: (typeof kinds)[number]; readonly days: number }) {
+function RetentionFact({
+  kind,
+  days,
+}: {
+  readonly kind: (typeof retentionKinds)[number];
+  readonly days: number;
+}) {
   const { say } = useWords();
   const name = say(`privacy.${kind}`);
   const edit = (close: () => void) => (

@@ -1,4 +1,5 @@
 // The auditor's pages: who changed what, and who tried to get in. The filters are kept in the URL.
+
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
@@ -14,6 +15,7 @@ import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError, StatusBadge } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { derivedKey } from "#shared/queries.ts";
+import { auditThings } from "#words/choices.ts";
 import { defined } from "#words/defined.ts";
 import { ChangeDetails } from "../parts/change-details.tsx";
 import { PageHead } from "../parts/frame/page-head.tsx";
@@ -24,7 +26,6 @@ import classes from "./audit.module.css";
 type List = "changes" | "sign-ins";
 type Filter = Readonly<Record<string, string>>;
 
-const things = ["people", "access", "money", "limits", "jobs", "printers", "data", "boxes"] as const;
 const outcomes = ["failed", "succeeded"] as const;
 const isDay = (value: string): boolean => /^\d{4}-\d\d-\d\d$/.test(value);
 const isText = (value: string): boolean => value.trim() !== "" && value.length <= 100;
@@ -32,7 +33,7 @@ const commonFilters = { from: isDay, to: isDay, by: isText, search: isText };
 
 /** The filters of each list, each with the test that its value in the URL must pass. */
 const filtersOf: Readonly<Record<List, Readonly<Record<string, (value: string) => boolean>>>> = {
-  changes: { ...commonFilters, about: isText, thing: (value) => things.some((each) => each === value) },
+  changes: { ...commonFilters, about: isText, thing: (value) => auditThings.some((each) => each === value) },
   "sign-ins": { ...commonFilters, outcome: (value) => outcomes.some((each) => each === value) },
 };
 
@@ -110,7 +111,7 @@ function AuditFilters({ list, onlyLimits }: ListProps) {
       {list === "changes" && !onlyLimits && (
         <NativeSelectField
           label={say("audit.thing")}
-          data={[all, ...optionsOf("audit.thing", things)]}
+          data={[all, ...optionsOf("audit.thing", auditThings)]}
           {...bind("thing")}
         />
       )}

@@ -1,17 +1,18 @@
 // A report's choices other than its period: its filters, and what its rows stand for. All are kept in the URL.
+
 import { Anchor, Button, Menu, NumberInput, Pill, Popover, Stack } from "@mantine/core";
 import { IconChevronDown, IconFilter2 } from "@tabler/icons-react";
 import type { ReportName, ReportView } from "#features/reports/routes/reports.ts";
 import { canRegroup } from "#features/reports/words/report-shapes.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { alertCauses } from "#words/choices.ts";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { ReportFilterSelect } from "./filter-select.tsx";
 import { answers } from "./report-address.ts";
 
 const subjects = ["department", "user", "printer", "activity", "group", "format"] as const;
 const filters = ["department", "printer", "activity", "group", "box", "cause"] as const;
-const causes = ["jam", "paper", "stopped", "supply", "offline"] as const;
 const defaultThreshold = 100;
 
 /** The heading of the first column. Where a report can be regrouped, it chooses the rows. */
@@ -49,7 +50,7 @@ export function FilterButton({ name, query }: FilterProps) {
   const { put } = useAddressParams();
   const describe = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
-    const cause = filter === "cause" && causes.find((each) => each === value);
+    const cause = filter === "cause" && alertCauses.find((each) => each === value);
     return cause ? say(`report.column.alert-${cause}`) : value;
   };
   const active = filters.flatMap((filter) => {

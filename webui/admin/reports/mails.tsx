@@ -1,4 +1,5 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
+
 import { Group, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "#features/reports/routes/report-mails.ts";
@@ -10,19 +11,18 @@ import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { LoadError, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { mailedRoles } from "#words/choices.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 import { allReports, mayReadReport } from "./report-address.ts";
 
-const roles = ["administrator", "operator", "cashier", "technician", "auditor", "director"] as const;
-
 /** Converts between roles and their translated labels, for the recipient field and the list. */
 function useRoleLabels() {
   const { say } = useWords();
   const mayMailRoles = usePermissions()("settings.change");
-  const names = roles.map((role) => [role, say(`roles.${role}`)] as const);
+  const names = mailedRoles.map((role) => [role, say(`roles.${role}`)] as const);
   return {
     names: mayMailRoles ? names.map(([, name]) => name) : [],
     /** Converts a role's label back to the role. An email address is returned as it is. */

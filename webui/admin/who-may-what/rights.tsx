@@ -1,5 +1,6 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
+
 import { Group, Select, Table, Text, UnstyledButton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -9,6 +10,7 @@ import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
+import { printerFunctions } from "#words/choices.ts";
 import { foldForSearch } from "#words/index.ts";
 import { PageHead } from "../parts/frame/page-head.tsx";
 import { GroupInput } from "../parts/inputs/unit-input.tsx";
@@ -21,7 +23,6 @@ import {
   type GroupRights,
   type PrinterFunction,
   type PrinterSelection,
-  printerFunctions,
   type Tick,
   tickAt,
   useTicks,

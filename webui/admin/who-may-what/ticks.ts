@@ -10,20 +10,6 @@ import { refetchRoute } from "#shared/queries.ts";
 export type GroupRights = Answer<"GET /api/v1/rights">["rights"][number];
 export type PrinterFunction = keyof GroupRights["all"];
 
-export const printerFunctions = [
-  "print",
-  "print-color",
-  "copy",
-  "copy-color",
-  "scan-file",
-  "scan-efile",
-  "scan-mail",
-  "fax",
-  "ifax",
-  "admin",
-  "free",
-] as const satisfies readonly PrinterFunction[];
-
 /** Yes, no or never. Another group's yes overrules a no, and nothing overrules `never`. */
 export type Tick = boolean | "never";
 

@@ -1,12 +1,14 @@
 // Price profile fields for finishing (stapling, punching…) and special paper. An option appears once a
 // printer offers it or it has a price.
+
 import { Fieldset, Select, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
 import { usePrinters } from "#admin/parts/queries.ts";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { isFinishKind } from "#words/printing/option-choices.ts";
 import { optionLabel, optionValueLabel } from "#words/printing/option-labels.ts";
-import { collectOptions, isFinishKind } from "../print-options.ts";
+import { collectOptions } from "../print-options.ts";
 
 type Amounts = Readonly<Record<string, number>>;
 

@@ -1,4 +1,5 @@
 // Fields for a queue's default print options: colour, sides, and any other options that its printers support.
+
 import { SimpleGrid, Text } from "@mantine/core";
 import { AdvancedSection } from "#admin/parts/frame/advanced.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";
@@ -6,8 +7,9 @@ import type { QueueDefaultsView } from "#features/printers/routes/print-options.
 import { OptionSelect } from "#shared/forms/option-select.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
+import { unsetValue } from "#words/printing/option-choices.ts";
 import { optionValueLabel } from "#words/printing/option-labels.ts";
-import { collectOptions, type OptionName, unsetValue } from "../print-options.ts";
+import { collectOptions, type OptionName } from "../print-options.ts";
 
 const sidesKeys = {
   "one-sided": "portal.one-sided",

@@ -1,17 +1,13 @@
 // The line "Forbidden" of a card: a group's bans and permissions, and the form behind their words.
+
 import { Radio, Stack } from "@mantine/core";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import {
-  type PrinterFunction,
-  type PrinterSelection,
-  printerFunctions,
-  type Tick,
-  tickAt,
-} from "../ticks.ts";
+import { printerFunctions } from "#words/choices.ts";
+import { type PrinterFunction, type PrinterSelection, type Tick, tickAt } from "../ticks.ts";
 import { markLoss } from "./effects.tsx";
 import { Line, type Part } from "./line.tsx";
 import { type Card, type CardProps, everybody, isToldAbove, type Overview, useOverview } from "./overview.ts";
