@@ -21,9 +21,8 @@ interface KeyButtonProps {
   readonly label: string;
   readonly kind?: "plain" | "main" | "danger";
   readonly icon?: Icon;
-  /** Second line of the button: an amount (`sum`) or a short explanation (`note`). */
+  /** An amount, shown beside the label. */
   readonly sum?: string;
-  readonly note?: string;
   readonly disabled?: boolean;
   /** Click handler for a button that does not simply send keys. */
   readonly act?: () => void;
@@ -36,7 +35,6 @@ export function KeyButton({
   kind = "plain",
   icon: Icon,
   sum,
-  note,
   disabled = false,
   act,
 }: KeyButtonProps) {
@@ -51,7 +49,6 @@ export function KeyButton({
       {Icon && <Icon aria-hidden />}
       <span className={rail.lines}>
         <span>{label}</span>
-        {note !== undefined && <span className={rail.note}>{note}</span>}
       </span>
       {sum !== undefined && <span className={rail.sum}>{sum}</span>}
       {keys !== "" && <KeyBadge of={keys} />}
@@ -102,14 +99,8 @@ export function Heading({
 }
 
 /** Main area of a screen, above the buttons. */
-export const ScreenBody = ({
-  children,
-  center = false,
-}: {
-  readonly children: ReactNode;
-  readonly center?: boolean;
-}) => (
-  <div className={css.body} data-center={center}>
+export const ScreenBody = ({ children }: { readonly children: ReactNode }) => (
+  <div className={css.body} data-center>
     {children}
   </div>
 );
@@ -126,14 +117,12 @@ export const Emblem = ({ icon: Picture }: { readonly icon: Icon }) => (
 
 export const WarningEmblem = () => <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />;
 
-export const Spinner = ({ size = "xl" }: { readonly size?: "sm" | "xl" }) => (
-  <Loader aria-hidden color="var(--k-strong)" size={size} />
-);
+export const Spinner = () => <Loader aria-hidden color="var(--k-strong)" size="xl" />;
 
 /** Main area of a kiosk screen that reports a problem: a warning icon and the message. */
 export function ProblemBody({ children }: { readonly children: ReactNode }) {
   return (
-    <ScreenBody center>
+    <ScreenBody>
       <WarningEmblem />
       <Heading>{children}</Heading>
     </ScreenBody>

@@ -13,19 +13,17 @@ interface KeyBarProps {
   readonly slot?: Parameters<typeof returnSentence>[2];
   /** The keypad key that leaves too. */
   readonly badge?: string | undefined;
-  /** What leaving does where nobody is signed in. */
-  readonly leave?: () => void;
   /** Takes the place of the other two keys on a screen from which nothing prints. */
   readonly aside?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function KeyBar({ change = 0, slot, badge, leave, aside, children }: KeyBarProps) {
+export function KeyBar({ change = 0, slot, badge, aside, children }: KeyBarProps) {
   const { say, money } = useWords();
   const press = usePress();
   return (
     <footer className={frame.bar}>
-      <TouchButton className={frame.key} data-key="leave" onClick={leave ?? (() => press({ on: "leave" }))}>
+      <TouchButton className={frame.key} data-key="leave" onClick={() => press({ on: "leave" })}>
         <IconLogout aria-hidden />
         <span className={frame.lines}>
           <b>{say("kiosk.leave")}</b>{" "}

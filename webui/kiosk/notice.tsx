@@ -20,7 +20,7 @@ import { sanitizeText, useWording } from "./wording.ts";
 export function OpeningScreen({ screen }: { readonly screen: ScreenOf<"opening"> }) {
   const { say } = useWording();
   return (
-    <ScreenBody center>
+    <ScreenBody>
       <Spinner />
       <Heading>{say("screen.opening", { person: sanitizeText(screen.person) })}</Heading>
     </ScreenBody>
@@ -53,7 +53,7 @@ export function MessageScreen({ screen }: { readonly screen: ScreenOf<"told"> })
   const needsConfirmation = message.notice === "confirm";
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <IconInfoCircle aria-hidden className={css.emblem} data-tone="card" />
         {of > 1 && <p className={css.text}>{say("told.of", { place, of })}</p>}
         <Heading key={message.id} quiet>

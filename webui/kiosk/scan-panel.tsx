@@ -48,7 +48,7 @@ export function CutUploadPanel({ close }: Pick<Props, "close">) {
   const { say } = useWording();
   return (
     <div className={panel.panel} role="alertdialog" aria-label={say("kiosk.scan.cut")}>
-      <ScreenBody center>
+      <ScreenBody>
         <Heading>{say("kiosk.scan.cut")}</Heading>
         <p className={css.warning}>{say("scan.cut.transfer")}</p>
       </ScreenBody>
@@ -165,7 +165,7 @@ function ScanProgress({ scan: { pages = 0 } }: Pick<Props, "scan">) {
   const stop = useApiAction("DELETE /api/v1/kiosk/scan", {});
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Emblem icon={IconScan} />
         <Heading>{say("kiosk.scan.running", { n: pages })}</Heading>
       </ScreenBody>
@@ -196,7 +196,7 @@ function ScanReview({ scan }: Pick<Props, "scan">) {
   const destination = cut || isTooLarge ? "portal" : to;
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
         {(cut || isTooLarge) && (
           <p className={css.warning}>{say(cut ? `scan.cut.${cut}` : "kiosk.scan.ready.large")}</p>
@@ -236,7 +236,7 @@ function ScanResult({ scan, close, again }: Props & { readonly again: () => void
   const isTooLarge = to === "mail" && bytes > mailBytes;
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         {state === "done" ? (
           <>
             <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>

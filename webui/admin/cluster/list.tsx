@@ -50,7 +50,7 @@ function buildColumns(words: Words, cluster: ClusterView): Column<ClusterBoxView
         </>
       ),
     },
-    { key: "site", head: say("boxes.site"), text: ({ site = "" }) => site },
+    { key: "site", head: say("boxes.site") },
     { key: "role", head: say("boxes.role"), text: ({ role }) => say(`cluster.role.${role}`) },
     {
       key: "now",

@@ -16,7 +16,7 @@ export function DeletionScreen({ screen }: { readonly screen: ScreenOf<"deleting
   const { titles, busy } = screen;
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         {busy ? <Spinner /> : <IconTrash aria-hidden className={css.emblem} data-tone="needs" stroke={1.5} />}
         <Heading>
           {busy ? say("screen.deleting.busy") : say("kiosk.delete.ask", { n: titles.length })}
@@ -52,7 +52,7 @@ export function PriceChangedScreen({ screen }: { readonly screen: ScreenOf<"pric
   const changeKey = effect ? "screen.rules-changed" : "screen.price-changed";
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Heading>{isPayerOnly ? payer : say(effect ? "kiosk.rules-changed" : "kiosk.price")}</Heading>
         <p className={css.figure}>
           {before !== total && <s>{priceText(before)}</s>} {priceText(total)}

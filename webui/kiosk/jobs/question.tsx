@@ -20,7 +20,7 @@ export function QuestionScreen({ screen }: { readonly screen: QuestionState }) {
   if (screen.choices) return <ActivityPicker screen={screen} choices={screen.choices} />;
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Heading quiet>{screen.text || say("refused.rule-asks")}</Heading>
       </ScreenBody>
       <ButtonBar>

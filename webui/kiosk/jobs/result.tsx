@@ -32,7 +32,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
           {waiting > 0 && <p>{say("screen.result.waiting", { n: waiting })}</p>}
         </Goodbye>
       ) : (
-        <ScreenBody center>
+        <ScreenBody>
           <WarningEmblem />
           <ResultSummary screen={screen} />
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}

@@ -25,7 +25,7 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
   );
   if (isPending || screen.busy)
     return (
-      <ScreenBody center>
+      <ScreenBody>
         <Spinner />
         <Heading>{say("screen.secret.busy", { title: title(screen.title) })}</Heading>
       </ScreenBody>

@@ -20,7 +20,7 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
   const { price, ready, busy, login, balance, coins } = screen;
   if (busy)
     return (
-      <ScreenBody center>
+      <ScreenBody>
         <Spinner />
         <Heading>{say("screen.card-sale.busy")}</Heading>
       </ScreenBody>
@@ -28,7 +28,7 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
   if (login !== undefined && balance !== undefined)
     return (
       <>
-        <ScreenBody center>
+        <ScreenBody>
           <Emblem icon={IconId} />
           <Heading>{say("kiosk.card-sale.sold")}</Heading>
           <p className={css.figure}>{say("kiosk.card-sale.credit", { credit: money(balance) })}</p>
@@ -41,7 +41,7 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
     );
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Emblem icon={IconCoins} />
         <Heading>{say("kiosk.card-sale")}</Heading>
         <p className={css.figure}>{money(coins?.amount ?? 0)}</p>

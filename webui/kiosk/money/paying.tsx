@@ -13,7 +13,7 @@ export function ChangeScreen({ screen: { code, amount, problem } }: { readonly s
   const { say, money } = useWording();
   if (code === undefined || amount === undefined)
     return (
-      <ScreenBody center>
+      <ScreenBody>
         <Spinner />
         {problem && <ProblemWarning problem={problem} />}
         <Heading>{say("screen.change")}</Heading>
@@ -21,7 +21,7 @@ export function ChangeScreen({ screen: { code, amount, problem } }: { readonly s
     );
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         {problem && <ProblemWarning problem={problem} />}
         <Heading>{say("kiosk.change", { amount: money(amount) })}</Heading>
         <p className={css.figure}>{code}</p>
@@ -45,7 +45,7 @@ export function CardPaymentScreen({ screen }: { readonly screen: ScreenOf<"payin
   const { say, money } = useWording();
   return (
     <>
-      <ScreenBody center>
+      <ScreenBody>
         <Emblem icon={IconCreditCard} />
         <Heading>{say("kiosk.paying")}</Heading>
         <p className={css.figure}>{money(screen.amount)}</p>

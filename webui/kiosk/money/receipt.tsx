@@ -21,7 +21,7 @@ export function ReceiptScreen({
       {ending?.receipt ? (
         <Receipt receipt={ending.receipt} kept={ending.kept} usedCopier={usedCopier} />
       ) : (
-        <ScreenBody center>
+        <ScreenBody>
           {!ending && <Spinner />}
           <Heading quiet>{say(ending ? "photocopy.unsettled" : "screen.change")}</Heading>
           <p className={look.sum}>{ending?.unsettled?.code}</p>

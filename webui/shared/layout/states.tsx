@@ -159,10 +159,5 @@ const printerTones: Readonly<Record<string, Tone>> = {
   stopped: "needs",
   unreachable: "cutoff",
 };
-/**
- * Returns the colour tone for a printer's state. Pass the printer's `uri` if known. A `counted:` URI marks a
- * printer whose jobs the box counts but does not send itself. The state of such a printer is meaningless, so
- * its tone is "unknown".
- */
-export const toneOfPrinter = (state: string, uri?: string): Tone =>
-  (uri?.startsWith("counted:") ? undefined : printerTones[state]) ?? "unknown";
+/** Returns the colour tone for a printer's state. */
+export const toneOfPrinter = (state: string): Tone => printerTones[state] ?? "unknown";
