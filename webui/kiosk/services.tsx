@@ -1,14 +1,15 @@
 // What the list offers besides printing: photocopies, scans, reprints and more credit. Each opens in the list's place.
+
 import { IconCoins, IconCopy, IconRepeat, IconScan } from "@tabler/icons-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { useApi } from "#shared/queries.ts";
 import { colorSentence, noCopiesSentence } from "#words/printing/photocopy-sentences.ts";
 import { whereToPaySentence } from "#words/printing/release-steps.ts";
-import phone from "./input/code.module.css";
 import { usePress } from "./input/keys.ts";
 import { PrinterPicture } from "./jobs/printer-choice.tsx";
 import css from "./kiosk.module.css";
+import { PortalCode } from "./portal-code.tsx";
 import { type KioskView, type ScreenOf, type SessionState, showsCopier } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Tile, Tiles, TitleBar } from "./tiles.tsx";
@@ -16,9 +17,6 @@ import { useWording, type Wording } from "./wording.ts";
 
 const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
 const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.CutUploadPanel));
-const QrCode = lazyComponent(() => import("#shared/qr-code.tsx").then((file) => file.default), {
-  coming: <svg className={phone.code} aria-hidden />,
-});
 
 /** Polling interval while the scan panel is open, to update its page count. */
 const refreshMs = 1_000;
@@ -138,12 +136,6 @@ export function describeCopier(screen: ScreenOf<"list">, wording: Wording) {
       [noCopiesSentence(wording, screen), colorSentence(wording, screen)].join(" ").trim() ||
       say(screen.debt ? "kiosk.copier.debt" : "kiosk.copier.hint"),
   };
-}
-
-export function PortalCode({ portal }: Pick<KioskView, "portal">) {
-  const { say } = useWording();
-  const label = say("kiosk.portal.code", { address: new URL(portal).origin });
-  return <QrCode className={phone.code} text={portal} label={label} />;
 }
 
 function KeptDocuments({ screen, close }: { readonly screen: ScreenOf<"list">; readonly close: () => void }) {

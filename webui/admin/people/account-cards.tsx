@@ -1,10 +1,12 @@
 // Lists a user's cards by their last characters, with the expiry date of cards on loan.
-import { ActionIcon, Button, Checkbox, Group, Stack, Text } from "@mantine/core";
+
+import { ActionIcon, Button, Group, Stack, Text } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { UserView } from "#features/people/routes/users.ts";
 import { useApiAction } from "#shared/actions.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -85,11 +87,11 @@ function AddCardForm({ login, cards, close }: AddCardProps) {
       <TextField label={say("admin.secrets.card")} {...form.bind("number")} autoFocus spellCheck={false} />
       <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
       {cards > 0 && (
-        <Checkbox
+        <CheckboxField
           label={say("told.keep-cards", { n: cards })}
           description={say("portal.card.replaces", { n: cards })}
-          checked={keepsOld}
-          onChange={(event) => setChoice(event.currentTarget.checked)}
+          value={keepsOld}
+          change={setChoice}
         />
       )}
       <FormFoot label={say("admin.secrets.card.give")} size="xs" row={{ gap: "xs" }}>

@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Redirect } from "wouter";
 import type { SettingView } from "#features/settings/routes/settings.ts";
 import { useAddressParams } from "#shared/address.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
@@ -37,10 +37,8 @@ export function AdvancedSettingsPage() {
   return (
     <Stack>
       <PageHead>
-        <TextField
-          type="search"
+        <SearchField
           leftSection={<IconSearch size={16} aria-hidden />}
-          aria-label={say("settings.find")}
           placeholder={say("settings.find")}
           {...bind("q")}
         />

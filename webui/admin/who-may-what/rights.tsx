@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "#features/people/routes/units.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { Form, SearchField, SubmitButton } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -118,17 +118,7 @@ export function RightsTable(scope: PrinterSelection) {
     combineTicks(listApplyingRows(rowsByGroup, row).map((each) => rowTickOf(each, name)));
   return (
     <>
-      {rows.length > searchThreshold && (
-        <TextField
-          type="search"
-          mb="md"
-          maw={420}
-          aria-label={say("table.filter")}
-          placeholder={say("table.filter")}
-          value={filter}
-          change={setFilter}
-        />
-      )}
+      {rows.length > searchThreshold && <SearchField mb="md" maw={420} value={filter} change={setFilter} />}
       <Table.ScrollContainer minWidth={820}>
         <Table aria-label={say("admin.page.rights")} stickyHeader>
           <Table.Thead>

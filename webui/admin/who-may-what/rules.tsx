@@ -7,7 +7,7 @@ import type { RulesView } from "#features/who-may-what/routes/rules.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { AddButton } from "#shared/buttons.tsx";
 import { SwitchField } from "#shared/forms/choices.tsx";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
@@ -61,15 +61,7 @@ export function RulesPage() {
       {!data && <Skeleton h={160} />}
       {data && rules.length === 0 && <RuleModels choose={add} />}
       {(rules.length > searchThreshold || filter !== "") && (
-        <TextField
-          type="search"
-          mb="md"
-          maw={420}
-          aria-label={say("table.filter")}
-          placeholder={say("table.filter")}
-          value={filter}
-          change={setFilter}
-        />
+        <SearchField mb="md" maw={420} value={filter} change={setFilter} />
       )}
       {rules.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
       <Stack gap="sm" component="ol" p={0} m={0} mb="lg" style={{ listStyle: "none" }}>

@@ -1,23 +1,20 @@
 // Sign-in screen: explains how to print here and takes a card or a code. The keypad stays in place from the
 // first digit to the PIN.
+
 import { IconArrowLeft, IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";
 import { Emblem, KeyButton, Spinner, TouchButton, WarningEmblem } from "../controls.tsx";
-import phone from "../input/code.module.css";
 import { Keypad, MaskedDigits } from "../input/pad.tsx";
 import { StoppedPrinters } from "../jobs/printers.tsx";
 import css from "../kiosk.module.css";
+import { PortalCode } from "../portal-code.tsx";
 import rail from "../rail.module.css";
 import type { Problem, ScreenOf, SignInState } from "../screens.ts";
 import { sanitizeText, useWording } from "../wording.ts";
 import { EstablishmentName } from "./establishment.tsx";
 import door from "./start-screen.module.css";
 
-/** The QR code for phones loads lazily, so that the page need not wait for it. Most users have a card. */
-const QrCode = lazyComponent(() => import("#shared/qr-code.tsx").then((file) => file.default), {
-  coming: <svg className={phone.code} aria-hidden />,
-});
 const ProblemText = lazyComponent(() => import("../problem-text.tsx").then((file) => file.default), {
   early: true,
 });
@@ -256,7 +253,7 @@ function PortalLink({ portal }: { readonly portal: string }) {
   const address = new URL(portal).origin;
   return (
     <section className={door.send}>
-      <QrCode className={phone.code} text={portal} label={say("kiosk.portal.code", { address })} />
+      <PortalCode portal={portal} />
       <div>
         <h2 className={door.sendTitle}>{say("kiosk.portal")}</h2>
         <p className={door.sendHint}>{say("kiosk.portal.hint")}</p>

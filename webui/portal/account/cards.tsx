@@ -1,10 +1,12 @@
 // Section for the user's cards. The user can remove a lost card or add a card by its number. A card can also
 // be added by presenting it at a terminal and then confirming it here.
-import { Alert, Button, Checkbox, Group, Select, Stack, Text } from "@mantine/core";
+
+import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
+import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -45,11 +47,11 @@ export function MyCards() {
   const [keepsOld, setKeepsOld] = useState(false);
   const cards = data?.cards.length ?? 0;
   const question = cards > 0 && (
-    <Checkbox
+    <CheckboxField
       label={say("told.keep-cards", { n: cards })}
       description={say("portal.card.replaces", { n: cards })}
-      checked={keepsOld}
-      onChange={(event) => setKeepsOld(event.currentTarget.checked)}
+      value={keepsOld}
+      change={setKeepsOld}
     />
   );
   const changeCards = useAction((change: CardChange) => sendCardChange(change, cards > 0 && !keepsOld), {

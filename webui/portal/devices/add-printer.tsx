@@ -1,18 +1,17 @@
 // Public page for adding a printer. It sends people to the page for their own device, and has the steps and files
 // for shared and managed computers.
-import { Accordion, Anchor, Button, Center, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
-import { IconArrowLeft } from "@tabler/icons-react";
+
+import { Accordion, Anchor, Button, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
+import type { Answer } from "#shared/api.ts";
 import { SelectField } from "#shared/forms/select-field.tsx";
-import { HelpLink } from "#shared/help.tsx";
-import { LanguageChoice } from "#shared/languages/language-choice.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { Hint, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 import { addPrinterHelp } from "../help.ts";
 import { DeviceSteps, OtherMeans, type PrinterSetup, SetupValues } from "./device-steps.tsx";
+import { PublicPage } from "./public-page.tsx";
 import { detectSystem, deviceSystems, withHostname } from "./systems.ts";
 
 export function AddPrinterPage() {
@@ -20,44 +19,24 @@ export function AddPrinterPage() {
   const { data, error } = useApi("GET /api/v1/queues/addresses");
   if (error && !data) return <UnreachableNotice />;
   return (
-    <Center p="md" component="main">
-      <Stack w="100%" maw={680} gap="lg">
-        <EstablishmentMark size={32} />
-        <Title order={1} size="h2">
-          {say("adding.page")}
-        </Title>
-        <Text>{say("adding.what")}</Text>
-        <Group>
-          <Button component="a" href="/my/device" size="md">
-            {say("adding.own.open")}
-          </Button>
-        </Group>
-        {!data && <Skeleton h={56} />}
-        {data && data.queues.length > 0 && (
-          <CollapsibleSection title={say("adding.others")}>
-            <SharedDeviceInstructions queues={data.queues} />
-          </CollapsibleSection>
-        )}
-        <Group justify="space-between">
-          <Anchor href="/">
-            <Group gap={4} wrap="nowrap">
-              <IconArrowLeft size={18} aria-hidden />
-              {say("trust.back")}
-            </Group>
-          </Anchor>
-          <HelpLink place={addPrinterHelp} />
-          <LanguageChoice />
-        </Group>
-      </Stack>
-    </Center>
+    <PublicPage title={say("adding.page")} help={addPrinterHelp}>
+      <Text>{say("adding.what")}</Text>
+      <Group>
+        <Button component="a" href="/my/device" size="md">
+          {say("adding.own.open")}
+        </Button>
+      </Group>
+      {!data && <Skeleton h={56} />}
+      {data && data.queues.length > 0 && (
+        <CollapsibleSection title={say("adding.others")}>
+          <SharedDeviceInstructions queues={data.queues} />
+        </CollapsibleSection>
+      )}
+    </PublicPage>
   );
 }
 
-interface Queue {
-  readonly name: string;
-  readonly uri: string;
-  readonly default: boolean;
-}
+type Queue = Answer<"GET /api/v1/queues/addresses">["queues"][number];
 
 function SharedDeviceInstructions({ queues }: { readonly queues: readonly Queue[] }) {
   const { say } = useWords();

@@ -1,30 +1,16 @@
 // Public page that helps a device trust the box's self-issued certificate. The user compares the fingerprint,
 // installs the certificate, and reopens the portal.
-import {
-  Accordion,
-  Anchor,
-  Box,
-  Button,
-  Card,
-  Center,
-  Group,
-  List,
-  Skeleton,
-  Stack,
-  Text,
-  Title,
-} from "@mantine/core";
-import { IconArrowLeft } from "@tabler/icons-react";
+
+import { Accordion, Box, Button, Card, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
+import type { Answer } from "#shared/api.ts";
 import { DownloadLink } from "#shared/buttons.tsx";
 import { Fingerprint } from "#shared/fingerprint.tsx";
-import { HelpLink } from "#shared/help.tsx";
-import { LanguageChoice } from "#shared/languages/language-choice.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { Hint, UnreachableNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { trustHelp } from "../help.ts";
+import { PublicPage } from "./public-page.tsx";
 import { detectSystem } from "./systems.ts";
 
 const fileNames = { pem: "quoin.pem", crt: "quoin.crt", profile: "quoin.mobileconfig" } as const;
@@ -48,34 +34,13 @@ export function TrustPage() {
   const { data, error } = useApi("GET /api/v1/trust");
   if (error && !data) return <UnreachableNotice />;
   return (
-    <Center p="md" component="main">
-      <Stack w="100%" maw={680} gap="lg">
-        <EstablishmentMark size={32} />
-        <Title order={1} size="h2">
-          {say("trust.title")}
-        </Title>
-        {data ? <TrustSteps trust={data} /> : <Skeleton h={480} />}
-        <Group justify="space-between">
-          <Anchor href="/">
-            <Group gap={4} wrap="nowrap">
-              <IconArrowLeft size={18} aria-hidden />
-              {say("trust.back")}
-            </Group>
-          </Anchor>
-          <HelpLink place={trustHelp} />
-          <LanguageChoice />
-        </Group>
-      </Stack>
-    </Center>
+    <PublicPage title={say("trust.title")} help={trustHelp}>
+      {data ? <TrustSteps trust={data} /> : <Skeleton h={480} />}
+    </PublicPage>
   );
 }
 
-interface TrustView {
-  readonly box: string;
-  readonly source: string;
-  readonly https?: string;
-  readonly authority?: { readonly subject: string; readonly fingerprint: string; readonly until: number };
-}
+type TrustView = Answer<"GET /api/v1/trust">;
 
 function TrustSteps({ trust: { box, source, https, authority } }: { readonly trust: TrustView }) {
   const { say, when } = useWords();

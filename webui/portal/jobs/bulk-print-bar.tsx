@@ -1,7 +1,7 @@
 // Prints several jobs with one button, on one printer, for a total price that the box calculates. Each job is
 // still released separately, and has its own result.
-import { ActionIcon, Button, Group, Paper, Stack, Text } from "@mantine/core";
-import { IconTrash } from "@tabler/icons-react";
+
+import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useRef } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useAction } from "#shared/actions.ts";
@@ -14,6 +14,7 @@ import { useApi } from "#shared/queries.ts";
 import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
 import { effectText } from "#words/printing/rule-effect.ts";
 import { AddCreditLink } from "../credit/to-add-credit.tsx";
+import { DeleteButton } from "./delete-button.tsx";
 import {
   choosePrinter,
   scannedCodeOf,
@@ -217,9 +218,3 @@ function RuleEffects({ effects }: { readonly effects: readonly string[] }) {
     </Text>
   ));
 }
-
-const DeleteButton = ({ label, remove }: { readonly label: string; readonly remove: () => void }) => (
-  <ActionIcon variant="subtle" color="red" size={44} aria-label={label} title={label} onClick={remove}>
-    <IconTrash aria-hidden />
-  </ActionIcon>
-);

@@ -2,7 +2,7 @@
 import { Button, Text } from "@mantine/core";
 import { useDebouncedCallback } from "@mantine/hooks";
 import { useState } from "react";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
@@ -34,12 +34,9 @@ export function JobSearch({ list, pages: { setSearch, query } }: Props) {
   if (typed === "" && query.search === undefined && (list?.total ?? 0) <= jobsPerPage) return null;
   return (
     <>
-      <TextField
-        type="search"
+      <SearchField
         size="md"
         maxLength={maxLengthOf("GET /api/v1/me/jobs", "search")}
-        aria-label={say("table.filter")}
-        placeholder={say("table.filter")}
         value={typed}
         change={(text) => {
           setTyped(text);

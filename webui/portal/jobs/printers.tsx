@@ -1,7 +1,7 @@
 // Portal page that lists the printers with their prices.
 import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, StatusBadge, toneOfPrinter, UnreachableNotice } from "#shared/layout/states.tsx";
@@ -34,16 +34,7 @@ export function MyPrintersPage() {
       {data?.printers.length === 0 && (
         <EmptyState title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</EmptyState>
       )}
-      {(data?.printers.length ?? 0) > maxShown && (
-        <TextField
-          type="search"
-          size="md"
-          aria-label={say("table.filter")}
-          placeholder={say("table.filter")}
-          value={search}
-          change={setSearch}
-        />
-      )}
+      {(data?.printers.length ?? 0) > maxShown && <SearchField size="md" value={search} change={setSearch} />}
       {search !== "" && found.length === 0 && <Text>{say("table.none")}</Text>}
       {found
         .slice(0, maxShown)

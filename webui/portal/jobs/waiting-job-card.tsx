@@ -1,4 +1,5 @@
 // Card of one waiting job, with its options, printer, price and print button.
+
 import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { type ReactElement, useState } from "react";
@@ -15,6 +16,7 @@ import { OfferNotice } from "#shared/money/offer-notice.tsx";
 import { sanitizeName } from "#shared/names.ts";
 import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
 import { phaseOfView, phaseRules, printingKeyOf } from "#words/printing/job-phase.ts";
+import { DeleteButton } from "./delete-button.tsx";
 import {
   formatPrinterLabel,
   type PrinterPlace,
@@ -126,7 +128,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
               {hasMore && (
                 <Toggle label={say("portal.job.more")} Icon={IconDots} is={showsMore} set={setShowsMore} />
               )}
-              {remove && !hasMore && <DeleteButton remove={remove} />}
+              {remove && !hasMore && <DeleteButton label={say("portal.delete")} remove={remove} />}
             </Group>
           )}
         </Group>
@@ -223,16 +225,6 @@ function Toggle({ label, Icon, is, set }: ToggleProps) {
       onClick={() => set(!is)}
     >
       <Icon aria-hidden />
-    </ActionIcon>
-  );
-}
-
-function DeleteButton({ remove }: { readonly remove: () => void }) {
-  const { say } = useWords();
-  const label = say("portal.delete");
-  return (
-    <ActionIcon variant="subtle" color="red" size={44} aria-label={label} title={label} onClick={remove}>
-      <IconTrash aria-hidden />
     </ActionIcon>
   );
 }

@@ -164,6 +164,13 @@ export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
   );
 }
 
+/** A search field without a visible label. Its placeholder names it for screen readers too. */
+export function SearchField(props: TextFieldProps) {
+  const { say } = useWords();
+  const { placeholder = say("table.filter") } = props;
+  return <TextField type="search" aria-label={placeholder} {...props} placeholder={placeholder} />;
+}
+
 export function PasswordField({ change, ...props }: Omit<PasswordInputProps, "value"> & Bound<string>) {
   const { say } = useWords();
   return (

@@ -1,8 +1,10 @@
 // Loads a component when it is first shown, after the translations have loaded. If loading fails, the rest of
 // the page keeps working.
-import { type ComponentType, type ReactNode, useEffect, useEffectEvent, useState } from "react";
+
+import { type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { whenCatalogueLoaded } from "../languages/catalogues.ts";
 import { reloadIfReachable } from "../reload.ts";
+import { AutoRetry } from "./states.tsx";
 
 export interface LazyFallback {
   readonly coming: ReactNode;
@@ -62,16 +64,4 @@ function LazyLoader<Props extends object>({
   }, [source, state]);
   if (source.Part) return <source.Part {...props} />;
   return state === "lost" ? source.lost(() => void reloadIfReachable()) : source.coming;
-}
-
-const retryMs = 3_000;
-
-/** Retries automatically, because an unattended screen has nobody to press a button. */
-function AutoRetry({ again }: { readonly again: () => void }) {
-  const retry = useEffectEvent(again);
-  useEffect(() => {
-    const timer = setInterval(() => retry(), retryMs);
-    return () => clearInterval(timer);
-  }, []);
-  return null;
 }

@@ -46,6 +46,16 @@ export function PageSpinner() {
 
 const retryMs = 3_000;
 
+/** Retries automatically, because an unattended screen has nobody to press a button. */
+export function AutoRetry({ again }: { readonly again: () => void }) {
+  const retry = useEffectEvent(again);
+  useEffect(() => {
+    const timer = setInterval(() => retry(), retryMs);
+    return () => clearInterval(timer);
+  }, []);
+  return null;
+}
+
 /**
  * Notice that the box is unreachable. It retries automatically, without a reload that would lose typed input.
  */
@@ -55,13 +65,9 @@ export function UnreachableNotice(props: { readonly again?: () => void }) {
   const refetchFailed = (): void =>
     void client.refetchQueries({ type: "active", predicate: ({ state }) => state.error !== null });
   const { again = refetchFailed } = props;
-  const retry = useEffectEvent(again);
-  useEffect(() => {
-    const timer = setInterval(() => retry(), retryMs);
-    return () => clearInterval(timer);
-  }, []);
   return (
     <Center mih="60dvh" p="md">
+      <AutoRetry again={again} />
       <Alert color="violet" icon={<IconCloudOff aria-hidden />} title={say("page.lost")} maw={420}>
         <Stack align="flex-start">
           {say("page.lost.hint")}

@@ -20,7 +20,7 @@ import { type ReactNode, use, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { foldForSearch } from "#words/index.ts";
 import { downloadCsv } from "../download.ts";
-import { TextField } from "../forms/form.tsx";
+import { SearchField } from "../forms/form.tsx";
 import { type HintedKey, useWords, type Words } from "../languages/words.tsx";
 import { EmptyState } from "../layout/empty.tsx";
 import { PageTitleContext } from "../layout/page-title.ts";
@@ -248,14 +248,11 @@ function Toolbar<Row>({
     return tools && <Group className={classes.acts}>{tools}</Group>;
   return (
     <Group gap="xs" className={classes.tools}>
-      <TextField
+      <SearchField
         className={classes.filter}
         leftSection={<IconSearch size={16} aria-hidden />}
-        aria-label={say("table.filter")}
-        placeholder={say("table.filter")}
         value={view.filter}
         change={view.setFilter}
-        type="search"
       />
       <ColumnMenu columns={columns} view={view} />
       <Tooltip label={say("table.csv")}>

@@ -8,7 +8,7 @@ import { PageHead } from "#admin/parts/frame/page-head.tsx";
 import { Section } from "#admin/parts/frame/section.tsx";
 import type { ApiDocument } from "#http/openapi-document.ts";
 import { fetchFromBox, readApiResponse } from "#shared/api.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
@@ -48,12 +48,10 @@ export function ApiPage() {
       </PageHead>
       <Stack>
         <Group gap="sm">
-          <TextField
-            type="search"
+          <SearchField
             flex="1 1 280px"
             maw={420}
             leftSection={<IconSearch size={18} aria-hidden />}
-            aria-label={say("api.find")}
             placeholder={say("api.find")}
             value={filter}
             change={setFilter}

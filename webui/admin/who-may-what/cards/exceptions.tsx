@@ -10,7 +10,7 @@ import { Allowed } from "#admin/parts/permissions.tsx";
 import { accountUrl } from "#admin/parts/urls.ts";
 import type { ExceptionsView } from "#features/who-may-what/routes/overview.ts";
 import { callApi } from "#shared/api.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
@@ -96,9 +96,7 @@ export function AllExceptions() {
       <Hint>{say("may.exception.hint")}</Hint>
       <NewException added={added} choose={setAdded} />
       {(typed !== "" || search !== "" || data.total > 12) && (
-        <TextField
-          type="search"
-          aria-label={say("may.exception.search")}
+        <SearchField
           placeholder={say("may.exception.search")}
           maxLength={maxLengthOf("GET /api/v1/limits/exceptions", "search")}
           value={typed}

@@ -14,7 +14,7 @@ import type { OverviewView } from "#features/who-may-what/routes/overview.ts";
 import { useAddressParams } from "#shared/address.ts";
 import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
-import { TextField } from "#shared/forms/form.tsx";
+import { SearchField } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { LoadError } from "#shared/layout/states.tsx";
@@ -150,10 +150,8 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
     <div className={classes.cards}>
       {(found > searchThreshold || groupCount > pageSize || search !== "" || onlyWarned) && (
         <Group gap="sm">
-          <TextField
-            type="search"
+          <SearchField
             flex="1 1 200px"
-            aria-label={say("may.search")}
             placeholder={say("may.search")}
             value={search}
             change={(search) => change({ search })}
