@@ -185,9 +185,9 @@ function PeopleTable<Row extends Person>({ value, change, standingOf, ...table }
   const { say } = useWords();
   const label = (id: string): string => table.rows?.find((row) => row.id === id)?.name ?? id;
   const columns: Column<Row>[] = [
-    { key: "name", head: say("payments.person") },
-    { key: "login", head: say("sign-in.login") },
-    { key: "department", head: say("admin.account.department") },
+    { key: "name", head: say("payments.person"), text: ({ name }) => name },
+    { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
+    { key: "department", head: say("admin.account.department"), text: (row) => row.department ?? "" },
     ...(standingOf ? [{ key: "standing", head: say("debts.standing"), text: standingOf }] : []),
     { key: "amount", head: say("payments.amount"), amount: ({ amount }) => amount },
   ];

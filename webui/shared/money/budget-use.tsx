@@ -9,7 +9,7 @@ import { formatDay } from "#words/format.ts";
 import { formatRecent } from "#words/recent.ts";
 import { useAction } from "../actions.ts";
 import { callApi } from "../api.ts";
-import { Form, SearchField, SubmitButton, TextField } from "../forms/form.tsx";
+import { Form, SubmitButton, TextField } from "../forms/form.tsx";
 import { useWords, useZone } from "../languages/words.tsx";
 import { Hint, ProblemNotice } from "../layout/states.tsx";
 import { maxLengthOf } from "../limits.ts";
@@ -143,7 +143,9 @@ export function BudgetMembers({
     <Part title={say("budget.members")}>
       {budget.share && <Hint>{describeShare(words, budget.share)}</Hint>}
       {(search !== "" || use.hasMoreMembers || use.members.length > firstMemberCount) && (
-        <SearchField
+        <TextField
+          type="search"
+          aria-label={say("budget.members.search")}
           placeholder={say("budget.members.search")}
           maxLength={maxLengthOf("GET /api/v1/me/budgets/{kind}/{name}/use", "search")}
           value={search}
