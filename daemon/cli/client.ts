@@ -171,8 +171,6 @@ export class Client {
     signal?: AbortSignal,
   ): AsyncGenerator<string> {
     const response = await this.#send(route, input as UntypedInput, signal);
-    if ((response.statusCode ?? 500) >= 400)
-      throw toResponseError(await readResponseText(response), response.statusCode);
     // readline may end without an error when its input breaks off, so check that the response was complete.
     let broken: unknown;
     try {
@@ -188,18 +186,14 @@ export class Client {
   /** Downloads a route's response to the file `path`. */
   async save<N extends RouteName>(route: N, input: Call<N>, path: string): Promise<void> {
     const response = await this.#send(route, input as UntypedInput);
-    if ((response.statusCode ?? 500) >= 400)
-      throw toResponseError(await readResponseText(response), response.statusCode);
     await pipeline(response, createWriteStream(path));
   }
 
   async #fetchText(route: RouteName, input: UntypedInput): Promise<string> {
-    const response = await this.#send(route, input);
-    const text = await readResponseText(response);
-    if ((response.statusCode ?? 500) >= 400) throw toResponseError(text, response.statusCode);
-    return text;
+    return readResponseText(await this.#send(route, input));
   }
 
+  /** Sends one request. Throws if the box answers with an error. */
   async #send(route: RouteName, input: UntypedInput, signal?: AbortSignal): Promise<IncomingMessage> {
     const [method = "", path = ""] = route.split(" ");
     const target = this.#target;
@@ -225,7 +219,7 @@ export class Client {
     };
     const secure = url.protocol === "https:" ? await this.#connect(url, target) : undefined;
     if (secure) url.protocol = "http:";
-    return new Promise((resolve, reject) => {
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       const sent: ClientRequest = request(
         url,
         {
@@ -252,6 +246,9 @@ export class Client {
       if (body && "file" in body) sendFile(body.file, sent, reject);
       else sent.end(body);
     });
+    if ((answer.statusCode ?? 500) >= 400)
+      throw toResponseError(await readResponseText(answer), answer.statusCode);
+    return answer;
   }
 
   /** Opens the TLS connection, verifying the certificate before the token is sent. */

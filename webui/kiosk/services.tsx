@@ -1,5 +1,4 @@
 // What the list offers besides printing: photocopies, scans, reprints and more credit. Each opens in the list's place.
-
 import { IconCoins, IconCopy, IconRepeat, IconScan } from "@tabler/icons-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";

@@ -1,6 +1,5 @@
 // Shows which features (colour, paper sizes, scans…) a copier's page counters can tell apart, how that is
 // known for each feature, and for which features it is unknown.
-
 import { Stack, Text } from "@mantine/core";
 import type { CopierView } from "#features/copiers/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";

@@ -1,5 +1,4 @@
 // Sign-in on a copier's own panel: turns it on, shows what to type into the copier, and tests it.
-
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { CopierView, PanelView } from "#features/copiers/routes.ts";

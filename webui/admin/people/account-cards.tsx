@@ -1,5 +1,4 @@
 // Lists a user's cards by their last characters, with the expiry date of cards on loan.
-
 import { ActionIcon, Button, Group, Stack, Text } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";

@@ -1,5 +1,4 @@
 // The auditor's pages: who changed what, and who tried to get in. The filters are kept in the URL.
-
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";

@@ -1,5 +1,4 @@
 // A report's choices other than its period: its filters, and what its rows stand for. All are kept in the URL.
-
 import { Anchor, Button, Menu, NumberInput, Pill, Popover, Stack } from "@mantine/core";
 import { IconChevronDown, IconFilter2 } from "@tabler/icons-react";
 import type { ReportName, ReportView } from "#features/reports/routes/reports.ts";

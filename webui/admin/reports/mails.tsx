@@ -1,5 +1,4 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
-
 import { Group, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "#features/reports/routes/report-mails.ts";

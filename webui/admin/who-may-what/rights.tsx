@@ -1,6 +1,5 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
-
 import { Group, Select, Table, Text, UnstyledButton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";

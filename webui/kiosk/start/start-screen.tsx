@@ -1,6 +1,5 @@
 // Sign-in screen: explains how to print here and takes a card or a code. The keypad stays in place from the
 // first digit to the PIN.
-
 import { IconArrowLeft, IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { lazyComponent } from "#shared/layout/lazy-component.tsx";

@@ -1,6 +1,5 @@
 // Section for the user's cards. The user can remove a lost card or add a card by its number. A card can also
 // be added by presenting it at a terminal and then confirming it here.
-
 import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";

@@ -1,6 +1,5 @@
 // Public page for adding a printer. It sends people to the page for their own device, and has the steps and files
 // for shared and managed computers.
-
 import { Accordion, Anchor, Button, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import type { Answer } from "#shared/api.ts";

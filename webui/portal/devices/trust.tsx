@@ -1,6 +1,5 @@
 // Public page that helps a device trust the box's self-issued certificate. The user compares the fingerprint,
 // installs the certificate, and reopens the portal.
-
 import { Accordion, Box, Button, Card, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { Answer } from "#shared/api.ts";

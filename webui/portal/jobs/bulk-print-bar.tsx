@@ -1,6 +1,5 @@
 // Prints several jobs with one button, on one printer, for a total price that the box calculates. Each job is
 // still released separately, and has its own result.
-
 import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useRef } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";

@@ -1,5 +1,4 @@
 // Card of one waiting job, with its options, printer, price and print button.
-
 import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { type ReactElement, useState } from "react";

@@ -1,6 +1,5 @@
 // Loads a component when it is first shown, after the translations have loaded. If loading fails, the rest of
 // the page keeps working.
-
 import { type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { whenCatalogueLoaded } from "../languages/catalogues.ts";
 import { reloadIfReachable } from "../reload.ts";

@@ -1,6 +1,5 @@
 // Price profile fields for finishing (stapling, punching…) and special paper. An option appears once a
 // printer offers it or it has a price.
-
 import { Fieldset, Select, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
 import { usePrinters } from "#admin/parts/queries.ts";

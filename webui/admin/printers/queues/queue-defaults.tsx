@@ -1,5 +1,4 @@
 // Fields for a queue's default print options: colour, sides, and any other options that its printers support.
-
 import { SimpleGrid, Text } from "@mantine/core";
 import { AdvancedSection } from "#admin/parts/frame/advanced.tsx";
 import { usePrinters } from "#admin/parts/queries.ts";

@@ -1,5 +1,4 @@
 // The line "Forbidden" of a card: a group's bans and permissions, and the form behind their words.
-
 import { Radio, Stack } from "@mantine/core";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
