@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { defined } from "#domain/defined.ts";
+import type { ReleaseRefusal } from "#domain/jobs/release-refusals.ts";
 import { money } from "#domain/money/money.ts";
 import {
   addFacts,
@@ -94,6 +95,8 @@ test("a wrong fact does not compile", () => {
   ({ named: ["names"] }) satisfies RefusalRules["box-silent"]["more"];
   // @ts-expect-error The message would show missing pages as money.
   ({ missing: ["missing"] }) satisfies RefusalRules["quota-reached"]["more"];
+  // @ts-expect-error A release cannot give a refusal whose reason is not in its table.
+  refuse("voucher-unknown") satisfies ReleaseRefusal;
   assert.ok(onlyChoose && wrong.map(read));
 });
 
