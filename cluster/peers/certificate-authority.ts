@@ -1,6 +1,6 @@
 // The cluster's own certificate authority. It signs a certificate for each node, which is renewed long before
 // it expires. Needs no internet and no correct clock, because certificates are backdated by years.
-import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
+import { createPrivateKey, createPublicKey, KeyObject, webcrypto, X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import type { X509CertificateCreateParams } from "@peculiar/x509";
 
@@ -81,7 +81,7 @@ export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndC
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const subject = [{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }];
   const certificate = await signAuthority(subject, keys, signingTime(tools) - backdateMs, tools);
-  return { key: await pemOf(keys.privateKey), certificate };
+  return { key: pemOf(keys.privateKey), certificate };
 }
 
 /**
@@ -131,7 +131,7 @@ export async function makeCertificateRequest(): Promise<{ readonly key: string; 
     keys,
     signingAlgorithm: algorithm,
   });
-  return { key: await pemOf(keys.privateKey), csr: csr.toString("pem") };
+  return { key: pemOf(keys.privateKey), csr: csr.toString("pem") };
 }
 
 export interface CertificateSubject {
@@ -357,10 +357,8 @@ const signingKeyOf = ({ key }: KeyAndCertificate): Promise<webcrypto.CryptoKey> 
     ["sign"],
   );
 
-async function pemOf(key: webcrypto.CryptoKey): Promise<string> {
-  const pkcs8 = Buffer.from(await webcrypto.subtle.exportKey("pkcs8", key)).toString("base64");
-  return `-----BEGIN PRIVATE KEY-----\n${pkcs8.replace(/.{64}/g, "$&\n").trimEnd()}\n-----END PRIVATE KEY-----\n`;
-}
+const pemOf = (key: webcrypto.CryptoKey): string =>
+  KeyObject.from(key).export({ format: "pem", type: "pkcs8" }).toString();
 
 /** Serial number as a revocation list names it, in hex. */
 export const serialOf = (certificate: string): string =>

@@ -2,9 +2,11 @@
 // - Evergreen's SIPServer at 0483b04: `SIPServer.pm` (raw_transport), `Sip.pm`, `Sip/MsgType.pm`, `Sip/Checksum.pm`
 //   and the sample patrons of `ILS/Patron.pm`;
 // - Koha: `C4/SIP/Sip.pm`, `C4/SIP/Sip/MsgType.pm` and `C4/SIP/ILS/Patron.pm`.
+
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { createServer as createTlsServer, type TlsOptions } from "node:tls";
+import { sumAll } from "#domain/sum.ts";
 
 export interface FakePatron {
   barcode: string;
@@ -57,8 +59,6 @@ export async function startLibrarySystem(behaviour: Behaviour, tls?: TlsOptions)
   return library;
 }
 
-const sumOf = (bytes: Buffer): number => bytes.reduce((sum, byte) => sum + byte, 0);
-
 /** Of a repeated field, the first counts. */
 const readField = (fields: string, id: string): string | undefined =>
   fields
@@ -75,7 +75,7 @@ function serve(library: FakeLibrary, socket: Socket): void {
   const handle = (line: string): unknown => {
     library.requests.push(line);
     const [, message = line, sequence, sum] = /^(.*)AY(.)AZ(.{4})$/s.exec(line) ?? [];
-    if (sum && (sumOf(Buffer.from(line.slice(0, -4))) + Number.parseInt(sum, 16)) % 0x10000 !== 0)
+    if (sum && (sumAll(Buffer.from(line.slice(0, -4))) + Number.parseInt(sum, 16)) % 0x10000 !== 0)
       return socket.write("96AZFEF6\r");
     const frame = (answer: string): Buffer => frameAnswer(library, answer, sequence);
     if (message.startsWith("9300")) {
@@ -102,7 +102,7 @@ function serve(library: FakeLibrary, socket: Socket): void {
 function frameAnswer({ dialect, encoding }: Behaviour, answer: string, sequence: string | undefined): Buffer {
   const text = dialect === "koha" ? answer : answer.normalize("NFD");
   const body = Buffer.from(sequence ? `${text}AY${sequence}AZ` : text, encoding);
-  const sum = sequence ? (-sumOf(body) & 0xffff).toString(16).toUpperCase().padStart(4, "0") : "";
+  const sum = sequence ? (-sumAll(body) & 0xffff).toString(16).toUpperCase().padStart(4, "0") : "";
   return Buffer.concat([body, Buffer.from(sum + (dialect === "koha" ? "\r\n" : "\r"))]);
 }
 

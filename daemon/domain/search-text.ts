@@ -30,3 +30,6 @@ export const splitSearchWords = (search: string): readonly string[] =>
   foldForSearch(search)
     .split(/\s+/)
     .filter((word) => word !== "");
+
+export const containsAllWords = (text: string, words: readonly string[]): boolean =>
+  words.every((word) => text.includes(word));

@@ -2,7 +2,7 @@
 
 import type { LongWork } from "#domain/long-work.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
-import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
+import { containsAllWords, foldForSearch, splitSearchWords } from "#domain/search-text.ts";
 
 export interface ListQuery<C extends string> {
   readonly sort: C | `-${C}`;
@@ -132,9 +132,6 @@ export function* paginateRows<Row, C extends string>(
     ...(hasMore ? { next: encodeCursor(query.sort, last) } : {}),
   };
 }
-
-const containsAllWords = (text: string, words: readonly string[]): boolean =>
-  words.every((word) => text.includes(word));
 
 function compare(a: PageEnd, b: PageEnd): number {
   if (a.at !== b.at) return a.at < b.at ? -1 : 1;

@@ -103,3 +103,10 @@ export function findDayStart(
   }
   return { at: Math.max(since, beginningOf(day, zone)), zone };
 }
+
+/**
+ * Returns the moment at which a day ends. With daylight saving a day has 23 to 25 hours, so 36 hours after
+ * midnight is always in the next day.
+ */
+export const endOfDay = (day: string, zone: string): number =>
+  beginningOf(dayAt(beginningOf(day, zone) + 1.5 * dayMs, zone), zone);

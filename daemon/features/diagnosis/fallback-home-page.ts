@@ -1,6 +1,8 @@
 // Renders the fallback home page of a box whose web pages are not built. The page shows the box's address and
 // the next three setup commands. It has no scripts or external images.
+
 import type { Core } from "#core.ts";
+import { escapeHtmlFully } from "#runtime/mail/html.ts";
 import { printAddress } from "#runtime/network/addresses.ts";
 import type { Key } from "#words/en.ts";
 import { type Language, say } from "#words/index.ts";
@@ -18,18 +20,18 @@ export function renderPlainHome(core: Core, status: BoxStatus, language: Languag
       ? `<span class="none">${none}</span>`
       : names
           .slice(0, 12)
-          .map((name) => `<b>${escapeHtml(name)}</b>`)
+          .map((name) => `<b>${escapeHtmlFully(name)}</b>`)
           .join(" ");
-  const title = escapeHtml(say(language, "home.title", { name: status.name }));
+  const title = escapeHtmlFully(say(language, "home.title", { name: status.name }));
   const facts: [string, string][] = [
-    [say(language, "home.printing"), `<code>${escapeHtml(printAddress(status.ipp))}</code>`],
+    [say(language, "home.printing"), `<code>${escapeHtmlFully(printAddress(status.ipp))}</code>`],
     ...(status.ipps === undefined
       ? []
       : [
-          [say(language, "home.printing-safe"), `<code>${escapeHtml(printAddress(status.ipps))}</code>`] as [
-            string,
-            string,
-          ],
+          [
+            say(language, "home.printing-safe"),
+            `<code>${escapeHtmlFully(printAddress(status.ipps))}</code>`,
+          ] as [string, string],
         ]),
     [say(language, "home.queues"), formatNames(queues)],
     [say(language, "home.printers"), formatNames(printers)],
@@ -37,7 +39,7 @@ export function renderPlainHome(core: Core, status: BoxStatus, language: Languag
   ];
   const steps = pickNextSteps(core).map(
     ([labelKey, command]) =>
-      `<li><span>${escapeHtml(say(language, labelKey))}</span><code>quoin ${escapeHtml(command)}</code></li>`,
+      `<li><span>${escapeHtmlFully(say(language, labelKey))}</span><code>quoin ${escapeHtmlFully(command)}</code></li>`,
   );
   const state = status.ready ? "ready" : "starting";
   return `<!doctype html>
@@ -45,10 +47,10 @@ export function renderPlainHome(core: Core, status: BoxStatus, language: Languag
 <title>${title}</title><link rel="icon" href="${icon}"><style>${style}</style></head>
 <body><main>
 <header>${logoSvg}<h1>${title}</h1><p class="state ${state}"><i aria-hidden="true">${status.ready ? "●" : "◐"}</i> ${say(language, `home.state.${state}`)}</p></header>
-<p class="lead">${escapeHtml(say(language, "home.lead"))}</p>
-<section><h2>${escapeHtml(say(language, "home.runs"))}</h2><dl>${facts.map(([name, value]) => `<dt>${escapeHtml(name)}</dt><dd>${value}</dd>`).join("")}</dl></section>
-<section><h2>${escapeHtml(say(language, "home.next"))}</h2><p>${escapeHtml(say(language, "home.where"))}</p><ol>${steps.join("")}</ol></section>
-<footer>Quoin ${escapeHtml(status.version)}</footer>
+<p class="lead">${escapeHtmlFully(say(language, "home.lead"))}</p>
+<section><h2>${escapeHtmlFully(say(language, "home.runs"))}</h2><dl>${facts.map(([name, value]) => `<dt>${escapeHtmlFully(name)}</dt><dd>${value}</dd>`).join("")}</dl></section>
+<section><h2>${escapeHtmlFully(say(language, "home.next"))}</h2><p>${escapeHtmlFully(say(language, "home.where"))}</p><ol>${steps.join("")}</ol></section>
+<footer>Quoin ${escapeHtmlFully(status.version)}</footer>
 </main></body></html>
 `;
 }
@@ -76,14 +78,6 @@ function pickNextSteps(core: Core): Step[] {
   steps.push(["home.next.doctor", "doctor"]);
   return steps.slice(0, 3);
 }
-
-const escapeHtml = (text: string): string =>
-  text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    .replaceAll("'", "&#39;");
 
 /** The logo: two wedges locked into a square. */
 const logoSvg = `<svg viewBox="0 0 32 32" width="40" height="40" aria-hidden="true"><path fill="currentColor" d="M3 3h26L3 18zM29 29H3l26-15z"/></svg>`;

@@ -1,5 +1,6 @@
 // A compliance document that an organisation must be able to present, and its rendering as HTML. The texts
 // are required by French law, so they are French only and not in the translation catalogues.
+import { escapeHtml } from "#runtime/mail/html.ts";
 
 export interface ComplianceSection {
   readonly title: string;
@@ -75,13 +76,6 @@ function renderWithFields(line: string, label = line.split(" :")[0] ?? ""): stri
   return toHtmlText(line).replace(blank, field);
 }
 
-const toHtmlText = (text: string): string =>
-  applyFrenchSpacing(text)
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
-
 const style = `body{font:16px/1.5 system-ui,sans-serif;color:#1d2630;background:#fff;margin:0}main{max-width:760px;margin:32px auto;padding:0 16px}
 h1{font-size:26px;line-height:1.25}h2{font-size:18px;margin:28px 0 8px}p{margin:8px 0}p,li,td{overflow-wrap:break-word}
 table{border-collapse:collapse;width:100%}td,th{text-align:left;vertical-align:top;padding:6px 12px 6px 0;border-bottom:1px solid #767d84}
@@ -90,3 +84,5 @@ table{border-collapse:collapse;width:100%}td,th{text-align:left;vertical-align:t
 .wide td{border:0;padding:3px 0}.wide td:first-child{font-weight:600}.wide td:not(:first-child)::before{content:attr(data-head) " : "}}
 @page{margin:18mm}@media print{body{font-size:10.5pt}main{max-width:none;margin:0;padding:0}.screen{display:none}.field{border:0}
 h1{font-size:18pt}h2{font-size:13pt;margin:16pt 0 4pt;break-after:avoid}tr,li{break-inside:avoid}p{orphans:3;widows:3}}`;
+
+const toHtmlText = (text: string): string => escapeHtml(applyFrenchSpacing(text));

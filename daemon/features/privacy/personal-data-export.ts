@@ -26,6 +26,7 @@ import type { User, UserCard } from "#domain/people/user.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
 import { writeLongJson } from "#runtime/formats/long-json.ts";
+import { escapeHtmlFully } from "#runtime/mail/html.ts";
 import type { PayingFacts } from "#state/queries/limits/paying-facts.ts";
 import type { QueueToken } from "#state/storage/keys.ts";
 import { nameActor } from "#words/actors.ts";
@@ -184,12 +185,12 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
     ...payingTables(data.paying, settings, date),
     ...(data.rows.length < maxExportedRows
       ? []
-      : [[`<p>${escapeHtml(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>\n`]]),
+      : [[`<p>${escapeHtmlFully(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>\n`]]),
     ...ledgerTables(data, settings, date),
     renderTable(settings, say(language, "privacy.file.stored"), [], profileOf(user)),
   ];
-  yield `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
-<style>${style}</style><h1>${escapeHtml(title)}</h1><p>${escapeHtml(say(language, "privacy.file.made", { at: date(now) }))}</p>
+  yield `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtmlFully(title)}</title>
+<style>${style}</style><h1>${escapeHtmlFully(title)}</h1><p>${escapeHtmlFully(say(language, "privacy.file.made", { at: date(now) }))}</p>
 `;
   for (const section of sections) yield* section;
   yield '<script type="application/json" id="data">';
@@ -396,24 +397,16 @@ function* renderTable(
   rows: Iterable<Cells>,
 ): Section {
   const cells = (row: Cells, tag: "td" | "th"): string =>
-    row.map((cell = "") => `<${tag}>${escapeHtml(String(cell))}</${tag}>`).join("");
+    row.map((cell = "") => `<${tag}>${escapeHtmlFully(String(cell))}</${tag}>`).join("");
   const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
-  yield `<h2>${escapeHtml(title)}</h2>\n`;
+  yield `<h2>${escapeHtmlFully(title)}</h2>\n`;
   let isEmpty = true;
   for (const row of rows) {
     yield `${isEmpty ? `<table>${head}<tbody>` : "\n"}<tr>${cells(row, "td")}</tr>`;
     isEmpty = false;
   }
-  yield isEmpty ? `<p>${escapeHtml(say(language, "privacy.file.none"))}</p>\n` : "</tbody></table>\n";
+  yield isEmpty ? `<p>${escapeHtmlFully(say(language, "privacy.file.none"))}</p>\n` : "</tbody></table>\n";
 }
-
-const escapeHtml = (text: string): string =>
-  text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    .replaceAll("'", "&#39;");
 
 const style = `body{font:15px/1.5 system-ui,sans-serif;max-width:1000px;margin:32px auto;padding:0 16px;color:#1d2630}h2{font-size:18px;margin-top:32px}
 table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:4px 12px 4px 0;border-bottom:1px solid #e4ded4;overflow-wrap:anywhere;vertical-align:top}`;

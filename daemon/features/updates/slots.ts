@@ -1,8 +1,8 @@
 // Root-level access to the appliance's two system partitions (slots). Writes an update into the partition
 // that is not running, and configures the boot loader.
 import { execFile } from "node:child_process";
-import { createHash, createPublicKey, type KeyObject } from "node:crypto";
-import { type FileHandle, mkdir, open, readdir, readFile } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { type FileHandle, mkdir, open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import {
@@ -18,7 +18,7 @@ import { readRelease } from "./updater-requests.ts";
 const run = promisify(execFile);
 
 /** Folder of files that the image builder put into the system. */
-const systemFolder = "/usr/lib/quoin-system";
+export const systemFolder = "/usr/lib/quoin-system";
 const partition = (name: string): string => `/dev/disk/own/quoin-${name}`;
 const loaderMount = "/run/quoin-boot";
 
@@ -35,14 +35,6 @@ export async function readRunningSystem(): Promise<{
   const found = parseRunningSlot(await readFile("/proc/cmdline", "utf8"));
   if (found === undefined) throw new Error("this machine was not started from an image of Quoin");
   return { ...found, release: await readRelease(systemFolder) };
-}
-
-/** Loads the public keys that are trusted to sign updates. */
-export async function loadUpdateKeys(): Promise<readonly KeyObject[]> {
-  const folder = join(systemFolder, "update-keys");
-  return Promise.all(
-    (await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))),
-  );
 }
 
 const chunkBytes = 1 << 20;

@@ -1,7 +1,9 @@
 // Writes update files to disk and checks them, without holding one in memory.
-import { createHash, type KeyObject } from "node:crypto";
+
+import { createHash, createPublicKey, type KeyObject } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { open, rm, statfs } from "node:fs/promises";
+import { open, readdir, readFile, rm, statfs } from "node:fs/promises";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import {
@@ -55,4 +57,11 @@ export async function checkUpdateFile(
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(file, { start: opened.start })) hash.update(chunk);
   return hash.digest("hex") === opened.header.sha256 ? opened.header : "cut";
+}
+
+/** Loads the public keys that are trusted to sign updates. */
+export async function loadUpdateKeys(system: string): Promise<readonly KeyObject[]> {
+  const folder = join(system, "update-keys");
+  const names = await readdir(folder);
+  return Promise.all(names.map(async (name) => createPublicKey(await readFile(join(folder, name)))));
 }

@@ -2,6 +2,7 @@
 // starts it in one of three modes. `install` carries out the daemon's request: an update, an installation on
 // an inner disk, or a shutdown. `trial` checks that a newly installed system works on its first boot. `settle`
 // runs on any other boot, and records an interrupted or rolled-back update as failed.
+
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
 import { open, readFile, rm } from "node:fs/promises";
@@ -23,7 +24,8 @@ import {
   type UpdateBaseline,
 } from "./boot-health-check.ts";
 import { listInnerDisks } from "./inner-disks.ts";
-import { changeBootEnvironment, loadUpdateKeys, readRunningSystem, writeSlot } from "./slots.ts";
+import { changeBootEnvironment, readRunningSystem, systemFolder, writeSlot } from "./slots.ts";
+import { loadUpdateKeys } from "./update-files.ts";
 import {
   installationMark,
   type MachineRequest,
@@ -129,7 +131,7 @@ async function installFrom({ file, trialMinutes }: UpdateRequest): Promise<Slot 
   try {
     const beginning = Buffer.alloc(maxUpdateHeaderBytes);
     await bundle.read(beginning, 0, maxUpdateHeaderBytes, 0);
-    const opened = openBundle(beginning, await loadUpdateKeys());
+    const opened = openBundle(beginning, await loadUpdateKeys(systemFolder));
     const refused =
       typeof opened === "string"
         ? opened

@@ -1,7 +1,6 @@
 // Hands requests to this box's root-owned updater, and reads what became of them.
-import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
-import { link, readdir, readFile, rm } from "node:fs/promises";
+import { link, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import { isFault } from "#runtime/faults.ts";
@@ -11,7 +10,13 @@ import { readBootId } from "#runtime/machine.ts";
 import { type BundleHeader, findReleaseProblem, type Release } from "#update-format/bundle.ts";
 import { listInnerDisks } from "./inner-disks.ts";
 import type { DiskView, InnerDisk } from "./routes/disk.ts";
-import { checkUpdateFile, type FileProblem, refuseFile, saveUpdateFile } from "./update-files.ts";
+import {
+  checkUpdateFile,
+  type FileProblem,
+  loadUpdateKeys,
+  refuseFile,
+  saveUpdateFile,
+} from "./update-files.ts";
 import {
   installationMark,
   type MachineAct,
@@ -94,7 +99,7 @@ export function openUpdates(parts: UpdateParts): Installer {
     directory === undefined ? undefined : readRelease(system);
   const state = (): Promise<UpdateState | undefined> => readUpdateState(stateFile);
   const check: Installer["check"] = async (file) =>
-    checkUpdateFile(file, directory === undefined ? undefined : await readKeys(join(system, "update-keys")));
+    checkUpdateFile(file, directory === undefined ? undefined : await loadUpdateKeys(system));
 
   const isUpdaterBusy = async (): Promise<boolean> => {
     if (directory === undefined) return false;
@@ -181,11 +186,6 @@ function openMachineRequests(
   };
 
   return { innerDisks, installation, request };
-}
-
-async function readKeys(folder: string): Promise<readonly KeyObject[]> {
-  const names = await readdir(folder);
-  return Promise.all(names.map(async (name) => createPublicKey(await readFile(join(folder, name)))));
 }
 
 /** The updater deletes the file that it is given, so it gets a link. */

@@ -8,9 +8,8 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { maxVouchersPerCommand, type VoucherBatch } from "#domain/money/voucher.ts";
 import { badInput, isRefusal, type Refusal } from "#domain/refusal.ts";
-import { dayMs } from "#domain/time-units.ts";
 import type { Call } from "#http/handler.ts";
-import { beginningOf, dayAt } from "#runtime/days.ts";
+import { endOfDay } from "#runtime/days.ts";
 import { uuidv7 } from "#runtime/random.ts";
 import { deriveVoucherCodes, voucherIndex } from "./code-derivation.ts";
 import type { routes } from "./routes.ts";
@@ -32,10 +31,7 @@ function extractBatchTerms(
   zone: string,
 ): Pick<VoucherBatch, "amount" | "endsAt"> & { readonly cards: readonly NewCard[] } {
   const days = new Set(cards.map(({ ends }) => ends));
-  // Returns the moment at which a voucher's last valid day ends. Adding 1.5 days lands in the next day even
-  // if daylight saving makes a day 23 or 25 hours long.
-  const endOf = (day: string): number => beginningOf(dayAt(beginningOf(day, zone) + 1.5 * dayMs, zone), zone);
-  const ends = new Map([...days].map((day) => [day, day === undefined ? undefined : endOf(day)]));
+  const ends = new Map([...days].map((day) => [day, day === undefined ? undefined : endOfDay(day, zone)]));
   const last = days.has(undefined) ? undefined : [...days].sort().at(-1);
   const [amount, another] = new Set(cards.map((card) => card.amount));
   return {

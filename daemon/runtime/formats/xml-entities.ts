@@ -1,4 +1,4 @@
-// Decodes XML's five predefined entities and its character references.
+// What every reader of XML decodes alike: entities, character references, line ends and prefixed names.
 
 const entities = new Map(Object.entries({ amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" }));
 
@@ -18,3 +18,9 @@ export const decodeEntities = (text: string, lenient: boolean): string =>
       return character ?? whole;
     },
   );
+
+export const localNameOf = (name: string): string => name.slice(name.indexOf(":") + 1);
+
+/** XML counts each kind of line end as a line feed (XML 1.0, section 2.11). */
+export const normalizeLineEnds = (text: string): string =>
+  text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;

@@ -20,7 +20,7 @@ const maxUnquotedLength = 256;
 const defaultValueLength = 16 * 1024;
 
 /** The openings and endings of the nodes that contain no markup. */
-const opaqueNodes = [
+export const opaqueNodes = [
   ["<!--", "-->"],
   ["<![CDATA[", "]]>"],
   ["<?", "?>"],

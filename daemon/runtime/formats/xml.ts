@@ -1,7 +1,7 @@
 // Parses XML from identity and payment providers, clouds, scanners and print logs. DOCTYPEs, and so custom
 // entities, are rejected.
 import { XMLParser, XMLValidator } from "fast-xml-parser";
-import { decodeEntities } from "./xml-entities.ts";
+import { decodeEntities, localNameOf } from "./xml-entities.ts";
 import { findXmlExcess } from "./xml-limits.ts";
 
 export interface XmlElement {
@@ -68,16 +68,14 @@ function toElement(
     const key = Object.keys(node).find((each) => each !== ":@") ?? "";
     if (key === "#text") text += decodeEntities(String(node[key]), lenient);
     else if (key === "#cdata") text += String((node[key] as ParsedNode[])[0]?.["#text"] ?? "");
-    else children.push(toElement(localName(key), node[":@"] ?? {}, node[key] as ParsedNode[], lenient));
+    else children.push(toElement(localNameOf(key), node[":@"] ?? {}, node[key] as ParsedNode[], lenient));
   }
   const attributes = Object.entries(rawAttributes).map(([key, value]) => [
-    localName(key.slice(1)),
+    localNameOf(key.slice(1)),
     decodeEntities(value, lenient),
   ]);
   return { name, attributes: Object.fromEntries(attributes), text, children };
 }
-
-const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 /** Yields all descendants with this name, in document order. */
 export function* elementsNamed(element: XmlElement, name: string): Generator<XmlElement> {

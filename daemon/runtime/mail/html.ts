@@ -6,6 +6,9 @@ const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", 
 export const escapeHtml = (text: string): string =>
   text.replaceAll(/[&<>"]/g, (sign) => entities[sign] ?? sign);
 
+/** Like `escapeHtml`, and escapes apostrophes too. */
+export const escapeHtmlFully = (text: string): string => escapeHtml(text).replaceAll("'", "&#39;");
+
 /** Turns the text of a mail into an HTML page, escaped, with a paragraph for each block of lines. */
 export function mailTextToHtml(text: string, language: string): string {
   const paragraphs = text

@@ -1,8 +1,10 @@
 // The blocks that papers are made of: paragraphs, headings, lists, columns, drawings and the letterhead.
+
 import { fitLogo, type Letterhead } from "#domain/boxes/establishment.ts";
+import { sumAll } from "#domain/sum.ts";
 import { mainFont } from "./fonts.ts";
 import { breakIntoLines } from "./line-breaks.ts";
-import { grey, type Paper, type Place, sum, type TextStyle } from "./paper.ts";
+import { grey, type Paper, type Place, type TextStyle } from "./paper.ts";
 
 /** A part of a block that no page break divides, such as a line of text or a row of a table. */
 export interface Strip {
@@ -33,7 +35,7 @@ const lineMetrics = { baseline: 0.928, height: 1.172, heightOfOtherScripts: 1.5 
 /** Longer columns may be divided between pages, so that nothing runs off a page. */
 const maxUndividedStrips = 20;
 
-export const heightOf = (strips: readonly Strip[]): number => sum(strips.map(({ height }) => height));
+export const heightOf = (strips: readonly Strip[]): number => sumAll(strips.map(({ height }) => height));
 
 export function drawStrips(strips: readonly Strip[], x: number, top: number): void {
   let y = top;
@@ -103,7 +105,7 @@ export function columns(
 ): Block {
   return (paper, fullWidth) => {
     const widths = cells.flatMap(({ width }) => width ?? []);
-    const share = (fullWidth - sum(widths) - gap * (cells.length - 1)) / (cells.length - widths.length);
+    const share = (fullWidth - sumAll(widths) - gap * (cells.length - 1)) / (cells.length - widths.length);
     const laidOut = cells.map(({ block, width = share }) => ({ width, strips: block(paper, width) }));
     const longest = Math.max(...laidOut.map(({ strips }) => strips.length));
     return Array.from({ length: Math.ceil(longest / maxUndividedStrips) }, (_, part) => {

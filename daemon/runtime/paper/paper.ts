@@ -1,7 +1,9 @@
 // A PDF of A4 pages while it is drawn, in every script that the machine has a font for. Drawing is slow and the
 // library is large, so only worker threads load this folder. All lengths are in points, from the top left.
+
 import PDFDocument from "pdfkit";
 import type { Logo } from "#domain/boxes/establishment.ts";
+import { sumAll } from "#domain/sum.ts";
 import { usualPaperPoints } from "#words/place-usage.ts";
 import { dateOf } from "../clock.ts";
 import { reorderVisually } from "../text-direction.ts";
@@ -54,8 +56,6 @@ const shareBeforeText = { left: 0, center: 0.5, right: 1 };
 const cached = { lineBreak: false, baseline: "alphabetic" } as const;
 const uncached = { ...cached, features: [] };
 
-export const sum = (lengths: readonly number[]): number => lengths.reduce((total, each) => total + each, 0);
-
 export class Paper {
   readonly width: number;
   readonly height: number;
@@ -100,7 +100,7 @@ export class Paper {
   }
 
   measure(pieces: readonly StyledPiece[]): number {
-    return sum(pieces.map((piece) => this.#selectFont(piece).widthOfString(piece.text, optionsOf(piece))));
+    return sumAll(pieces.map((piece) => this.#selectFont(piece).widthOfString(piece.text, optionsOf(piece))));
   }
 
   /** Writes a text on one line, smaller if it would be too wide. */
@@ -111,8 +111,8 @@ export class Paper {
   writePieces(line: readonly StyledPiece[], { x, y, width }: Place, { align = "left" }: TextStyle): void {
     const pieces = reorderVisually(line);
     const widths = pieces.map((piece) => this.measure([piece]));
-    const scale = sum(widths) > width ? width / sum(widths) : 1;
-    let left = x + (width - sum(widths) * scale) * shareBeforeText[align];
+    const scale = sumAll(widths) > width ? width / sumAll(widths) : 1;
+    let left = x + (width - sumAll(widths) * scale) * shareBeforeText[align];
     for (const [i, piece] of pieces.entries()) {
       this.#selectFont(piece, scale)
         .fillColor(piece.style.color ?? ink)

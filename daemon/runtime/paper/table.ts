@@ -1,4 +1,5 @@
 // Lays out a table: its columns as wide as their texts need, and its head again on each page.
+import { sumAll } from "#domain/sum.ts";
 import {
   type Block,
   columns,
@@ -10,7 +11,7 @@ import {
   stack,
 } from "./blocks.ts";
 import { splitIntoWords } from "./line-breaks.ts";
-import { faint, ink, type Paper, type Pen, sum, type TextStyle } from "./paper.ts";
+import { faint, ink, type Paper, type Pen, type TextStyle } from "./paper.ts";
 
 export interface TableColumn extends Pick<TextStyle, "align"> {
   /** By default, what its texts need. Columns that "fill" also share the room that is left. */
@@ -110,8 +111,8 @@ function fitColumns(
       ? { min: column.width, max: column.width }
       : measureColumn(paper, rows, i)),
   }));
-  const narrowest = sum(measured.map(({ min }) => min));
-  const widest = sum(measured.map(({ max }) => max));
+  const narrowest = sumAll(measured.map(({ min }) => min));
+  const widest = sumAll(measured.map(({ max }) => max));
   const scale = Math.min(1, room / narrowest);
   const filling = wanted.filter(({ width }) => width === "fill").length;
   const widthOf = ({ column, min, max }: (typeof measured)[number]): number => {

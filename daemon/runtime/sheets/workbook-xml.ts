@@ -1,6 +1,6 @@
 // Reads an XML part of a workbook as a series of tags and texts, without holding the part in memory.
 import { Parser } from "saxen";
-import { decodeEntities } from "../formats/xml-entities.ts";
+import { decodeEntities, localNameOf, normalizeLineEnds } from "../formats/xml-entities.ts";
 import { SheetRefused } from "./sheet-limits.ts";
 import { unpackEntry, type ZipEntry } from "./workbook-archive.ts";
 
@@ -20,12 +20,6 @@ const maxNodeLength = 1024 * 1024;
 /** The parser's own decoder garbles characters above U+FFFF. */
 export const decode = (text: string): string => (text.includes("&") ? decodeEntities(text, true) : text);
 
-/** XML counts each kind of line end as a line feed (XML 1.0, section 2.11). */
-const withPlainLineEnds = (text: string): string =>
-  text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
-
-const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
-
 /** Passes a part to the listener, and yields after each slice. Throws if the XML is damaged. */
 export async function* walkPart(
   entry: ZipEntry,
@@ -38,14 +32,14 @@ export async function* walkPart(
     .on("openTag", (name, getAttributes) => {
       sinceTag = 0;
       if (++depth > maxDepth) throw new Error("the XML is nested too deeply");
-      listener.open(localName(name), getAttributes);
+      listener.open(localNameOf(name), getAttributes);
     })
     .on("closeTag", (name) => {
       depth--;
-      listener.close?.(localName(name));
+      listener.close?.(localNameOf(name));
     })
-    .on("text", (text) => listener.text?.(decode(withPlainLineEnds(text))))
-    .on("cdata", (text) => listener.text?.(withPlainLineEnds(text)))
+    .on("text", (text) => listener.text?.(decode(normalizeLineEnds(text))))
+    .on("cdata", (text) => listener.text?.(normalizeLineEnds(text)))
     .on("attention", () => {
       throw new Error("the XML declares a document type");
     })

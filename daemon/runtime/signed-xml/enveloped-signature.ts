@@ -1,16 +1,11 @@
 // Verifies the signature of a whole XML document while it streams by. The signature libraries need the document
 // as a tree, which for a federation's list would take gigabytes.
+
 import { createHash, type KeyObject, verify } from "node:crypto";
 import { childNamed, type XmlElement } from "../formats/xml.ts";
+import { localNameOf } from "../formats/xml-entities.ts";
 import { createCanonicalWriter, type InclusivePrefixes } from "./canonical.ts";
-import {
-  attributeOf,
-  buildElement,
-  localNameOf,
-  type OpeningTag,
-  UnreadableXml,
-  type XmlEvent,
-} from "./events.ts";
+import { attributeOf, buildElement, type OpeningTag, UnreadableXml, type XmlEvent } from "./events.ts";
 
 /** Thrown for a document that has no signature, a wrong one, or one made in a way that is not accepted. */
 export class BadXmlSignature extends Error {

@@ -1,6 +1,8 @@
 // Splits XML that arrives in pieces into tags and texts, in bounded memory. Unlike the XML libraries, it keeps
 // all that a signature covers: prefixes, namespace declarations and processing instructions.
-import { decodeEntities } from "../formats/xml-entities.ts";
+
+import { decodeEntities, localNameOf, normalizeLineEnds } from "../formats/xml-entities.ts";
+import { opaqueNodes } from "../formats/xml-limits.ts";
 
 export type XmlAttribute = readonly [name: string, value: string];
 
@@ -31,20 +33,10 @@ const attributePattern = /\s+([^\s<>/="']{1,256})\s*=\s*(?:"([^"<]*)"|'([^'<]*)'
 const tagEndPattern = /\s*(\/?)>/y;
 const closingPattern = /<\/([^\s<>]{1,256})\s*>/y;
 
-/** The openings and endings of the nodes that may contain `<`. */
-const opaqueNodes = [
-  ["<!--", "-->"],
-  ["<![CDATA[", "]]>"],
-  ["<?", "?>"],
-] as const;
-
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;
   return pattern.exec(text);
 }
-
-const normalizeLineEnds = (text: string): string =>
-  text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
 
 function decode(text: string): string {
   try {
@@ -145,8 +137,6 @@ export class XmlSplitter {
     return at + ending.length;
   }
 }
-
-export const localNameOf = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 export const attributeOf = ({ attributes }: OpeningTag, name: string): string | undefined =>
   attributes.find(([key]) => key === name)?.[1];

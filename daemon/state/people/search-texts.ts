@@ -1,5 +1,6 @@
 // Word search over many short texts. Several hundred texts are joined into one string, so that `indexOf`
 // scans them quickly.
+import { containsAllWords } from "#domain/search-text.ts";
 
 /** About 15 KB a block. After a text changes, the next search rebuilds its block's string. */
 const textsPerBlock = 256;
@@ -51,7 +52,7 @@ export class SearchTexts<Owner extends object> {
           begin = end + 1;
         }
         const end = text.indexOf("\n", begin);
-        if (others.length === 0 || hasWords(text.slice(begin, end), others))
+        if (others.length === 0 || containsAllWords(text.slice(begin, end), others))
           found.push(block.owners[line] as Owner);
         line++;
         begin = end + 1;
@@ -65,6 +66,3 @@ export class SearchTexts<Owner extends object> {
     return block.text;
   }
 }
-
-const hasWords = (text: string, words: readonly string[]): boolean =>
-  words.every((word) => text.includes(word));

@@ -1,4 +1,5 @@
 // A sorted in-memory index. Records are stored in blocks, so that an insertion shifts only a few others.
+import { findFirstFalse } from "#domain/bisection.ts";
 
 /** Sort key of a record: equal values are ordered by id. */
 export interface SortPosition {
@@ -78,18 +79,4 @@ export class SortedIndex<T extends { readonly id: string }> {
 function compare(a: string | number, aId: string, b: string | number, bId: string): number {
   if (a !== b) return a < b ? -1 : 1;
   return aId < bId ? -1 : aId > bId ? 1 : 0;
-}
-
-/**
- * Binary search: returns the first index below `end` for which `predicate` is false, or `end`. It must be
- * false for all later indexes too.
- */
-function findFirstFalse(end: number, predicate: (i: number) => boolean): number {
-  let low = 0;
-  for (let high = end; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (predicate(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,4 +1,5 @@
 // The least and the most clicks that a lease's machines can have made on some days, by their meter readings.
+import { findFirstFalse } from "#domain/bisection.ts";
 import { addDays, intersectPeriods, type Period } from "#domain/calendar.ts";
 import {
   detailCounters,
@@ -219,16 +220,8 @@ function sumRanges(numbers: readonly number[]): RangeSum {
 }
 
 /** Counts by bisection the items at the head of a sorted list that pass a test. */
-function countLeading<Item>(items: readonly Item[], passes: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const item = items[middle];
-    if (item !== undefined && passes(item)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const countLeading = <Item>(items: readonly Item[], passes: (item: Item) => boolean): number =>
+  findFirstFalse(items.length, (index) => items[index] !== undefined && passes(items[index]));
 
 /** Reads one counter. A device that tells only its total and one of the two kinds also tells the other. */
 export function readCounter(counters: MeterCounters, kind: CounterKind): number | undefined {

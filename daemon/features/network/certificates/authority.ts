@@ -1,7 +1,7 @@
 // The box's own certificate authority, which devices install to trust the box. Its key and name never change.
 // Its certificate is reissued when its name constraints do, and a device may hold any of those certificates.
 
-import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
+import { createPrivateKey, createPublicKey, KeyObject, webcrypto, X509Certificate } from "node:crypto";
 import type { Name } from "@peculiar/x509";
 import { localNameOfBox } from "#boxes/finding/addresses.ts";
 import type { Environment } from "#config/index.ts";
@@ -156,7 +156,7 @@ export async function makeAuthority(
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const subject = new x509.Name([{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }]);
   const certificate = await signAuthority(subject, keys, constraints, parts);
-  return createCertificateBundle(await exportPrivateKeyPem(keys.privateKey), [certificate]);
+  return createCertificateBundle(exportPrivateKeyPem(keys.privateKey), [certificate]);
 }
 
 async function signAuthority(
@@ -242,7 +242,7 @@ export async function issueCertificate(
       await x509.AuthorityKeyIdentifierExtension.create(issuerCertificate.publicKey),
     ],
   });
-  return createCertificateBundle(await exportPrivateKeyPem(keys.privateKey), [
+  return createCertificateBundle(exportPrivateKeyPem(keys.privateKey), [
     new X509Certificate(certificate.toString("pem")),
     new X509Certificate(authority.chain),
   ]);
@@ -268,7 +268,5 @@ async function loadX509Library() {
 /** Generates a serial number from a UUIDv7, which has 122 variable bits and is positive as X.509 requires. */
 const generateSerialNumber = (now: number, random: Random): string => uuidv7(now, random).replaceAll("-", "");
 
-async function exportPrivateKeyPem(key: webcrypto.CryptoKey): Promise<string> {
-  const pkcs8 = Buffer.from(await webcrypto.subtle.exportKey("pkcs8", key)).toString("base64");
-  return `-----BEGIN PRIVATE KEY-----\n${pkcs8.replace(/.{64}/g, "$&\n").trimEnd()}\n-----END PRIVATE KEY-----\n`;
-}
+const exportPrivateKeyPem = (key: webcrypto.CryptoKey): string =>
+  KeyObject.from(key).export({ format: "pem", type: "pkcs8" }).toString();

@@ -4,8 +4,7 @@ import type { UserId } from "#domain/ids.ts";
 import { hadLogin, hasActed, noSpanEnd, type SoughtPerson } from "#domain/people/login-spans.ts";
 import type { UnitKind } from "#domain/people/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "#domain/search-text.ts";
-import { dayMs } from "#domain/time-units.ts";
-import { beginningOf, dayAt } from "#runtime/days.ts";
+import { beginningOf, endOfDay } from "#runtime/days.ts";
 import { mapInTurns } from "#runtime/event-loop.ts";
 import { type LogFileLine, parseLogLine } from "#runtime/logs/log-line.ts";
 import type { Language } from "#words/index.ts";
@@ -19,13 +18,11 @@ function toPeriod(
   { from, to }: Pick<ChangeListQuery, "from" | "to">,
   zone: string,
 ): { from: number; to: number } {
-  // A day has 23 to 25 hours, so 36 hours after midnight is always in the next day.
-  const endOf = (day: string): number => beginningOf(dayAt(beginningOf(day, zone) + 1.5 * dayMs, zone), zone);
   // Dates far from now are clamped, because the calendar's arithmetic needs years of four digits.
   const clamp = (day: string): string => (day < "1971" ? "1971-01-01" : day > "9000" ? "9000-01-01" : day);
   return {
     from: from === undefined ? 0 : beginningOf(clamp(from), zone),
-    to: to === undefined ? Number.MAX_SAFE_INTEGER : endOf(clamp(to)),
+    to: to === undefined ? Number.MAX_SAFE_INTEGER : endOfDay(clamp(to), zone),
   };
 }
 

@@ -1,15 +1,16 @@
 // Reads one SAML provider from metadata: its own document, or a federation's list of any length.
+
 import { X509Certificate } from "node:crypto";
 import type { DescribedProvider, MetadataProblem } from "#domain/access/identity-provider.ts";
 import { defined } from "#domain/defined.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { parseTimestamp } from "#runtime/clock.ts";
 import { elementsNamed, type XmlElement } from "#runtime/formats/xml.ts";
+import { localNameOf } from "#runtime/formats/xml-entities.ts";
 import { BadXmlSignature, EnvelopedSignature } from "#runtime/signed-xml/enveloped-signature.ts";
 import {
   attributeOf,
   buildElement,
-  localNameOf,
   type OpeningTag,
   UnreadableXml,
   type XmlEvent,
