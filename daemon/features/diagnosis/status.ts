@@ -12,7 +12,7 @@ import type { PrinterCondition, PrinterMonitor } from "#printing/printers/printe
 import type { Spool } from "#printing/spool/spool.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
 import { readFreeMemory } from "#runtime/free-memory.ts";
-import type { LoopWatch } from "#runtime/loop-watch.ts";
+import type { LoopDelays, LoopWatch } from "#runtime/loop-watch.ts";
 import { memoryBytes } from "#runtime/memory.ts";
 import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "#runtime/sandbox.ts";
 
@@ -182,7 +182,7 @@ export interface BoxStatus {
   readonly memoryBytes: number;
   readonly freeMemoryBytes: number;
   /** Longest event-loop stall since the start, and the number and total length of noticeable ones. */
-  readonly loop: { readonly longestMs: number; readonly long: number; readonly totalMs: number };
+  readonly loop: LoopDelays;
   readonly clock: ClockTrust;
   /** The store responds and all network listeners are open. */
   readonly ready: boolean;

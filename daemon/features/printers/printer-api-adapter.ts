@@ -4,7 +4,6 @@ import type { Config } from "#config/index.ts";
 import type { Core } from "#core.ts";
 import type { PrinterName } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
-import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import type { Habit } from "#domain/printers/printer-habits.ts";
 import type { Printer } from "#domain/printers/printing.ts";
 import type { Refusal } from "#domain/refusal.ts";
@@ -50,36 +49,6 @@ export interface Printers
    * function that unsubscribes.
    */
   follow(changed: () => void): () => void;
-}
-
-/** Searches for printers that are not set up yet. Implemented in printing/discovery. */
-export interface Discovery {
-  /** Lists the printers attached by cable, without sending anything over the network. */
-  pluggedIn(): Promise<readonly AnsweringPrinterView[]>;
-  /** Lists the printers attached by cable and those that announce themselves on the network. */
-  announced(): Promise<readonly AnsweringPrinterView[]>;
-  /** Like `announced`, but also finds printers that answer only SNMP. */
-  searchNetwork(): Promise<readonly AnsweringPrinterView[]>;
-  /** Probes an address that a person typed. Resolves to undefined if the text is not an address. */
-  at(address: string): Promise<
-    | readonly {
-        readonly uri: string;
-        readonly printer?: Pick<Capabilities, "makeModel" | "color" | "duplex">;
-        readonly trouble?: string;
-        readonly isSilent?: true;
-      }[]
-    | undefined
-  >;
-}
-
-export interface AnsweringPrinterView {
-  readonly name: string;
-  readonly uri: string;
-  readonly model?: string;
-  readonly place?: string;
-  readonly color?: boolean;
-  readonly duplex?: boolean;
-  readonly uuid?: string;
 }
 
 /**

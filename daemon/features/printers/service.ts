@@ -2,7 +2,8 @@
 
 import type { Core } from "#core.ts";
 import type { NetworkService, ZoneFinding } from "#features/network/index.ts";
-import type { Discovery, Printers } from "./printer-api-adapter.ts";
+import type { Discovery } from "#printing/printers/discovery/index.ts";
+import type { Printers } from "./printer-api-adapter.ts";
 
 export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly printers: Printers;
