@@ -16,10 +16,8 @@ import {
   hasReservedFields,
   isSalted,
   type KeptRow,
-  type PersonalField,
   toComparableRows,
   toHashedForm,
-  withoutPersonalFields,
 } from "./personal-data/personal-fields.ts";
 import { copyLegsToJobSql } from "./reports/charge-sums.ts";
 import {
@@ -206,16 +204,6 @@ export class BooksFile {
   holds(row: Row): boolean {
     const found = this.guard(() => this.#find.get(row.id));
     return found !== undefined && isSameRow(this.wholeRow(found.json), row);
-  }
-
-  /** Deletes personal fields from the given rows, leaving no trace in the file or its write-ahead log. */
-  deleteWords(seqs: Iterable<number>, fields: readonly PersonalField[]): void {
-    const sorted = [...seqs].sort((a, b) => a - b);
-    const selected = new Set(sorted);
-    this.deleteDue(sorted[0] ?? 1, sorted.at(-1) ?? 0, (row, seq) =>
-      selected.has(seq) ? withoutPersonalFields(row, fields) : row,
-    );
-    this.emptyLog();
   }
 
   /**

@@ -65,17 +65,6 @@ export function divideRounded(dividend: bigint, divisor: bigint): Money {
 }
 
 /**
- * Parses the output of `showMoney`; returns undefined for anything else, including more than four decimals.
- * User input is parsed in `daemon/domain/money/typed-amount.ts`.
- */
-export function parseMoney(text: string): Money | undefined {
-  const match = /^(-?)(\d{1,11})(?:[.,](\d{1,4}))?$/.exec(text.trim());
-  if (!match) return undefined;
-  const amount = Number(match[2]) * currencyUnit + Number((match[3] ?? "").padEnd(4, "0"));
-  return money(match[1] === "-" ? -amount : amount);
-}
-
-/**
  * Formats an amount for logs and the CLI with two to four decimals: 500 → "0.05", 195 → "0.0195". Localised
  * formatting is in words/format.
  */

@@ -7,17 +7,10 @@ import { hasDecimalComma } from "#words/format.ts";
 import { localeOf } from "#words/languages.ts";
 import type { Language } from "#words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
-import type { ReportTable, ReportTableColumn, Sheet, SheetRow } from "./table.ts";
+import type { ReportTableColumn, Sheet, SheetRow } from "./table.ts";
 
 /** Without this mark, spreadsheets read UTF-8 as a legacy encoding. */
 const byteOrderMark = "\uFEFF";
-
-/** Writes a whole report as CSV: header, rows and total. */
-export const reportToCsv = (table: ReportTable, language: Language): string =>
-  Buffer.concat([
-    formatCsvHeader(table, language),
-    formatCsvRows(table, [...table.rows, table.total], language),
-  ]).toString();
 
 /** The start of the file: a byte-order mark and the header row. */
 export const formatCsvHeader = ({ columns }: Sheet, language: Language): Uint8Array =>

@@ -2,7 +2,7 @@
 // written, so large reports need little memory.
 import { strToU8, Zip, ZipDeflate } from "fflate";
 import { dayMs } from "#domain/time-units.ts";
-import type { ReportTable, Sheet, SheetRow } from "./table.ts";
+import type { Sheet, SheetRow } from "./table.ts";
 
 /**
  * A fixed file date, so that the same report gives the same bytes on every box. It has no zone, because ZIP
@@ -72,12 +72,6 @@ function buildParts(sheetCount: number): Record<string, string> {
     ),
     "xl/styles.xml": styleSheet,
   };
-}
-
-/** Writes a whole report as an XLSX file, at once. */
-export function reportToXlsx(table: ReportTable): Uint8Array {
-  const file = new XlsxFile(table);
-  return Buffer.concat([file.add(table.rows), file.end()]);
 }
 
 /**

@@ -1,15 +1,16 @@
 // Tests the code that runs a terminal's session logic. Covers answers from the box that are late, bad or
 // missing, changes that happen at the same time, and the terminal's state after the terminal is closed.
+
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "#domain/boxes/offline-status.ts";
 import type { PrinterName } from "#domain/ids.ts";
-import { parseMoney } from "#domain/money/money.ts";
 import { refuse } from "#domain/refusal.ts";
 import { Fault } from "#runtime/faults.ts";
 import { inactivityMs } from "#terminals/states-and-timeouts.ts";
 import { createTerminal, pageMs, type TerminalHandle, toTerminalKey } from "#terminals/terminal.ts";
 import { drawTwoLinePages } from "#terminals/text/two-line-display.ts";
+import { parseMoney } from "#test/daemon/domain/money/parse-money.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";

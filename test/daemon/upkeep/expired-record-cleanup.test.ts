@@ -1,6 +1,7 @@
 // Tests removing old records from the store. The records that remember which commands have already run
 // (idempotency records) are deleted after a day. If a command is repeated after that, the ledger still keeps
 // it from running twice.
+
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -28,6 +29,7 @@ import { Releases } from "#printing/jobs/release.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import type { Command } from "#state/commands.ts";
 import { keys, type Records } from "#state/storage/keys.ts";
+import { deleteFields } from "#test/daemon/books/personal-data/delete-fields.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { partial } from "#test/fakes/partial.ts";
 import { trimStore } from "#upkeep/expired-record-cleanup.ts";
@@ -102,7 +104,7 @@ describe("idempotency records", () => {
       /^http\.[\w-]{43}\/0$/,
       "a key that names the person",
     );
-    place.books.file.deleteWords([place.books.rows], ["reason", "by"]);
+    deleteFields(place.books.file, [place.books.rows], ["reason", "by"]);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 3);
     assert.deepEqual(await place.accounting.execute(topUp("http.test.cash-for-ann")), named);
     assert.deepEqual(await place.accounting.execute(topUp("http.test.before")), { balance: 500 });

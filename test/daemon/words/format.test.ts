@@ -1,7 +1,9 @@
 // Tests formatting money, dates and counts for the reader's locale.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money, parseMoney, showMoney } from "#domain/money/money.ts";
+import { money, showMoney } from "#domain/money/money.ts";
+import { parseMoney } from "#test/daemon/domain/money/parse-money.ts";
 import { fc } from "#test/runner/properties.ts";
 import {
   formatAmount,

@@ -1,5 +1,6 @@
 // Tests that job titles in the ledger are encrypted on disk and can still be searched by word. Encryption
 // must change neither the ledger's hash chain nor a dump of the ledger.
+
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +11,7 @@ import { countUnsaltedRows } from "#books/personal-data/person-rows.ts";
 import { findEndedJobs } from "#books/queries.ts";
 import type { Row } from "#domain/money/ledger.ts";
 import { Ledger } from "../ledger.ts";
+import { deleteFields } from "./delete-fields.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-sealed-rows-"));
 after(() => rmSync(root, { recursive: true }));
@@ -58,8 +60,8 @@ test("job titles and their salts are encrypted on disk, and queries return the s
   assert.equal(countUnsaltedRows(sealed.file).rows, 0);
   const seqs = [...sealed.rowsAfter(0)].flatMap(({ kind }, i) => (kind === "job" ? [i + 1] : []));
   for (const books of [sealed, open]) {
-    books.file.deleteWords(seqs.slice(0, 2), ["login"]);
-    books.file.deleteWords(seqs.slice(1, 3), ["title"]);
+    deleteFields(books.file, seqs.slice(0, 2), ["login"]);
+    deleteFields(books.file, seqs.slice(1, 3), ["title"]);
   }
   assert.deepEqual([dumpText(sealed), verdictOf(sealed)], [dumpText(open), "ok"]);
   assert.equal(findEndedJobs(sealed.file, { search: "medecin", limit: 5 }).total, jobs.length - 2);

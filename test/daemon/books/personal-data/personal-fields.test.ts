@@ -1,6 +1,7 @@
 // Tests erasing personal text from the ledger. Ledger rows are linked by a hash chain that reveals any
 // change. For a row that has a salt, the chain covers only a hash of the personal text, so the text can be
 // deleted without breaking the chain. Older rows have no salt and stay unchanged.
+
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,6 +21,7 @@ import type { JobRow, Row } from "#domain/money/ledger.ts";
 import { defaultRetention } from "#domain/people/personal-data-retention.ts";
 import { isFault } from "#runtime/faults.ts";
 import { Ledger } from "../ledger.ts";
+import { deleteFields } from "./delete-fields.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-personal-words-"));
 after(() => rmSync(root, { recursive: true }));
@@ -98,8 +100,8 @@ test("erasing personal text keeps the row's hash and leaves no trace in the ledg
     ["", "-wal"].some((suffix) => readFileSync(`${file}${suffix}`).includes(secret));
   assert.ok(isThere());
   const all = Array.from({ length: books.rows }, (_, i) => i + 1);
-  books.file.deleteWords(all, ["title"]);
-  books.file.deleteWords(all.slice(20), ["login", "named", "by", "reason"]);
+  deleteFields(books.file, all, ["title"]);
+  deleteFields(books.file, all.slice(20), ["login", "named", "by", "reason"]);
   assert.equal(isThere(), false);
   assert.equal(books.hashOf(books.rows), end);
   // Appending the same rows again, as after a crash, must add nothing.
@@ -114,17 +116,17 @@ test("erasing personal text from the ledger fails while a read transaction is op
   const reader = openBooks(file, { readOnly: true });
   reader.file.database.exec("BEGIN; SELECT count(*) FROM row");
   assert.throws(
-    () => books.file.deleteWords([1], ["by"]),
+    () => deleteFields(books.file, [1], ["by"]),
     (error) => isFault(error, "data-in-use"),
   );
   reader.close();
-  books.file.deleteWords([1], ["by"]);
+  deleteFields(books.file, [1], ["by"]);
   books.close();
 });
 
 test("personal text that was not erased is still protected by the hash chain", () => {
   const books = booksOf(withSalts(new Ledger().fill(30).rows));
-  books.file.deleteWords([3], ["by"]);
+  deleteFields(books.file, [3], ["by"]);
   assert.equal(verdictOf(books), "ok");
   changedIn(books, 3, (row) => ({ ...row, login: "somebody" }));
   assert.match(verdictOf(books), /^Row 3 .*does not match its hash/);
@@ -201,12 +203,12 @@ test("a job's custom fields can be erased from the ledger only if its row was wr
   ledger.addPrintedJob("ann", 100, "B", undefined, { ...typed, erasableFields: true });
   assert.partialDeepStrictEqual(toHashedForm({ ...older, salt: "s" }), typed);
   const books = booksOf(withSalts(ledger.rows));
-  books.file.deleteWords([1, 3], ["namedActivity"]);
+  deleteFields(books.file, [1, 3], ["namedActivity"]);
   assert.equal(verdictOf(books), "ok");
   changedIn(books, 3, (row) => ({ ...row, fields: { room: "13", for: "Zoé Quartz" } }));
   assert.notEqual(verdictOf(books), "ok");
   changedIn(books, 3, (row) => ({ ...row, fields: typed.fields }));
-  books.file.deleteWords([1, 3], ["fields"]);
+  deleteFields(books.file, [1, 3], ["fields"]);
   const jobs = [...books.rowsAfter(0)].filter((row) => row.kind === "job");
   assert.deepEqual(
     jobs.map(({ fields, namedActivity }) => ({ fields, namedActivity })),

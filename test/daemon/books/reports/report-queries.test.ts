@@ -14,11 +14,10 @@ import type { JobRow } from "#domain/money/ledger.ts";
 import { money } from "#domain/money/money.ts";
 import { type JobReportName, noSums, type SumsQuery } from "#domain/reports/report.ts";
 import type { Savings } from "#domain/reports/saving.ts";
-import { reportToCsv } from "#features/reports/csv.ts";
 import { generateReportFile } from "#features/reports/files.ts";
 import { jobReportDefinitions } from "#features/reports/job-report-definitions.ts";
 import { buildJobReportTable } from "#features/reports/table.ts";
-import { reportToXlsx } from "#features/reports/xlsx.ts";
+import { reportToCsv, reportToXlsx } from "#test/daemon/features/reports/whole-files.ts";
 import { setPlaceUsage } from "#words/place-usage.ts";
 
 interface PrintedJob {

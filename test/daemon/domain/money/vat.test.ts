@@ -1,7 +1,8 @@
 // Tests VAT rounding, on one receipt and over a month of receipts, and the history of VAT rules.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money, parseMoney } from "#domain/money/money.ts";
+import { money } from "#domain/money/money.ts";
 import {
   addVat,
   paymentRateAt,
@@ -11,6 +12,7 @@ import {
   withEarlierRule,
 } from "#domain/money/vat.ts";
 import { fc } from "#test/runner/properties.ts";
+import { parseMoney } from "./parse-money.ts";
 
 test("at 20 % VAT, 1.20 includes 0.20 of VAT and 0.05 includes 0.0083", () => {
   assert.deepEqual(vatIn(money(12_000), 200), {

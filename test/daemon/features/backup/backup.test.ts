@@ -1,5 +1,6 @@
 // Tests taking a backup while the box is working, and restoring it: the ledger and the state must continue
 // from the same point.
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -29,6 +30,7 @@ import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
 import { ann, type BooksFixture, incarnation, openBooksFixture } from "#test/daemon/books/books-fixture.ts";
+import { deleteFields } from "#test/daemon/books/personal-data/delete-fields.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 
@@ -213,7 +215,8 @@ describe("a backup of a running box", () => {
     await keeper.settled();
     await keeper.close();
     const deleteNames = ({ books }: Pick<BooksFixture, "books">): string[] => {
-      books.file.deleteWords(
+      deleteFields(
+        books.file,
         Array.from({ length: books.rows }, (_, i) => i + 1),
         ["by", "login", "reason"],
       );

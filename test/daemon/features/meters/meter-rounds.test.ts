@@ -1,4 +1,5 @@
 // Tests when devices are read, what the ledger keeps of it, and the report for a lessor.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { CopierName, PrinterName } from "#domain/ids.ts";
@@ -7,8 +8,8 @@ import { isRefusal } from "#domain/refusal.ts";
 import { dayMs, minuteMs } from "#domain/time-units.ts";
 import { MeterRounds } from "#features/meters/meter-rounds.ts";
 import { buildReportTable } from "#features/reports/build-report.ts";
-import { reportToCsv } from "#features/reports/csv.ts";
 import { listReadings, readMeterReadings } from "#features/reports/meter-readings.ts";
+import { reportToCsv } from "#test/daemon/features/reports/whole-files.ts";
 import { byBox, operator } from "#test/daemon/state/school.ts";
 import { box } from "#test/daemon/state/world.ts";
 import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";

@@ -1,11 +1,12 @@
 // Tests that reports label each money movement by where the credit came from, never by the name of an
 // internal ledger account.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { movements } from "#domain/money/movement.ts";
 import { noSums } from "#domain/reports/report.ts";
-import { reportToCsv } from "#features/reports/csv.ts";
 import { transactionsTable } from "#features/reports/money-tables.ts";
+import { reportToCsv } from "./whole-files.ts";
 
 test("each source of credit has its own label in reports, in both languages", () => {
   const ways = Object.values(movements).map(

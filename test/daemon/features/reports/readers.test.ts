@@ -1,5 +1,6 @@
 // Tests every job report as a file: LibreOffice must be able to sum its columns, and poppler to read its
 // text.
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -14,8 +15,8 @@ import { generateReportFile } from "#features/reports/files.ts";
 import { jobReportDefinitions } from "#features/reports/job-report-definitions.ts";
 import { renderReportPdf } from "#features/reports/pdf.ts";
 import { buildJobReportTable, type ReportTable } from "#features/reports/table.ts";
-import { reportToXlsx } from "#features/reports/xlsx.ts";
 import { needs } from "#test/setup/tools.ts";
+import { reportToXlsx } from "./whole-files.ts";
 
 const run = promisify(execFile);
 const paper = { sheetsPerTree: 8_333, source: "Conservatree" };

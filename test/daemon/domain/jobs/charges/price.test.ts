@@ -1,4 +1,5 @@
 // Tests prices against other products' published examples, and properties that hold for any document.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PriceName } from "#domain/ids.ts";
@@ -20,7 +21,8 @@ import {
   type Ticket,
 } from "#domain/jobs/document.ts";
 import { finishings } from "#domain/jobs/options/finishings.ts";
-import { applyPermille, money, parseMoney, showMoney } from "#domain/money/money.ts";
+import { applyPermille, money, showMoney } from "#domain/money/money.ts";
+import { parseMoney } from "#test/daemon/domain/money/parse-money.ts";
 import { readProcessorMs } from "#test/fakes/clock.ts";
 import { fc } from "#test/runner/properties.ts";
 
