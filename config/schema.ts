@@ -91,23 +91,25 @@ function isTimeZone(name: string): boolean {
   }
 }
 
+const priceGroup = z
+  .string()
+  .trim()
+  .max(64)
+  .regex(/^[^,=]*$/)
+  .default("")
+  .meta({
+    what: "The group they belong to, for their prices; empty: none.",
+    mustBe: "up to 64 characters",
+    example: "visitor",
+  });
+
 const registration = section({
   open: booleanSetting(
     false,
     "Whether people may make their own account, after a code sent to their mail address. It needs a mail server.",
   ),
   domains: hostNamesSetting("Mail domains whose people may; none: those of every domain."),
-  group: z
-    .string()
-    .trim()
-    .max(64)
-    .regex(/^[^,=]*$/)
-    .default("")
-    .meta({
-      what: "The group they belong to, for their prices; empty: none.",
-      mustBe: "up to 64 characters",
-      example: "visitor",
-    }),
+  group: priceGroup,
 });
 
 const visits = section({
@@ -132,17 +134,7 @@ const visits = section({
       mustBe: "the name of a queue",
       example: "library",
     }),
-  group: z
-    .string()
-    .trim()
-    .max(64)
-    .regex(/^[^,=]*$/)
-    .default("")
-    .meta({
-      what: "The group they belong to, for their prices; empty: none.",
-      mustBe: "up to 64 characters",
-      example: "visitor",
-    }),
+  group: priceGroup,
   offered: booleanSetting(
     false,
     "Whether each visit gets the offered pages and the payer of that group. Anybody can begin another visit, and so print for free without end.",

@@ -73,6 +73,14 @@ const trial = trialResult.extend({
     .describe("Number of sheets that the copier still printed after it was locked."),
 });
 
+const countingOptions = {
+  ignoreScans: z.boolean().exactOptional().describe("Ignore the scan counter, if copies also increase it."),
+  sitePaysRunOn: z
+    .boolean()
+    .exactOptional()
+    .describe("The establishment pays for sheets that follow the lock, beyond the credit."),
+};
+
 export const copierView = z
   .object({
     name: z.string(),
@@ -87,11 +95,7 @@ export const copierView = z
     price: z.string().exactOptional().describe("The name of the price profile."),
     box: z.string().exactOptional().describe("The box that reads this copier's counters."),
     control: z.enum(copierControls).describe("The level of control that the copier's test confirmed."),
-    ignoreScans: z.boolean().exactOptional().describe("Ignore the scan counter, if copies also increase it."),
-    sitePaysRunOn: z
-      .boolean()
-      .exactOptional()
-      .describe("The establishment pays for sheets that follow the lock, beyond the credit."),
+    ...countingOptions,
     panelSignIn: z.literal(true).exactOptional().describe("Set if people sign in on the copier's own panel."),
     ...support,
     countersFound: z
@@ -169,14 +173,7 @@ export const routes = defineRoutes("printers", {
       profile: z.string().trim().max(64).exactOptional(),
       module: z.string().trim().max(253).exactOptional(),
       price: orNone(priceName).describe("The name of the price profile."),
-      ignoreScans: z
-        .boolean()
-        .exactOptional()
-        .describe("Ignore the scan counter, if copies also increase it."),
-      sitePaysRunOn: z
-        .boolean()
-        .exactOptional()
-        .describe("The establishment pays for sheets that follow the lock, beyond the credit."),
+      ...countingOptions,
       box: z
         .uuid()
         .transform((value) => value as BoxId)

@@ -9,7 +9,19 @@ import { wayNames } from "#domain/jobs/release-step.ts";
 import { noticeEvents } from "#domain/reports/user-notification.ts";
 import { optionalFlag, optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
 import { offerView } from "./offered-pages.ts";
-import { facts, moneyOut, optionName, purse, purseStanding, refusal, time, usableAmount } from "./shapes.ts";
+import {
+  colorMode,
+  facts,
+  jobLock,
+  moneyOut,
+  optionName,
+  purse,
+  purseStanding,
+  refusal,
+  sides,
+  time,
+  usableAmount,
+} from "./shapes.ts";
 import { coinValues, copyingScreen, copyOffer, receiptScreen } from "./walk-up-screens.ts";
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);
@@ -89,10 +101,7 @@ const listedJob = z
     colorEstimated: optionalFlag,
     reflow: reflow.exactOptional(),
     rest: rest.exactOptional(),
-    lock: z
-      .enum(["document", "pin"])
-      .exactOptional()
-      .describe("What the owner must enter before the job prints: the document's password or the job's PIN."),
+    lock: jobLock,
   })
   .meta({ id: "KioskJob" });
 
@@ -164,8 +173,8 @@ const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: op
 const options = z.object({
   copies: z.int(),
   offers: z.enum(["color", "black"]).exactOptional().describe("The change of colour that the screen offers."),
-  color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
-  sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
+  color: colorMode.exactOptional(),
+  sides: sides.exactOptional(),
   otherPrinter: z.boolean(),
   finishing: z.enum(finishings).exactOptional(),
   finishings: z.array(z.enum(finishings)).exactOptional(),

@@ -302,3 +302,23 @@ export const sharedMark = z
   .literal(true)
   .exactOptional()
   .describe("Concerns more than the caller's sites and departments, so the caller cannot change it.");
+
+export const startedAt = time.describe(
+  "When the box started. A client detects a restart by a change of this value.",
+);
+
+export const sides = z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]);
+
+export const colorMode = z.enum(["auto", "monochrome", "color"]);
+
+export const jobLock = z
+  .enum(["document", "pin"])
+  .exactOptional()
+  .describe("What the owner must enter before the job prints: the document's password or the job's PIN.");
+
+export const nonNegativeInt = z.coerce.number().int().min(0);
+
+export const periodFilter = {
+  from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
+  to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
+};

@@ -7,19 +7,23 @@ import { moneyOut, time } from "./shapes.ts";
 
 export const timelineState = z.enum(timelineStates);
 
+export const creditMarks = {
+  origin: z
+    .enum(unpaidOrigins)
+    .exactOptional()
+    .describe("Set if the row moves free credit, or a balance from another product."),
+  purpose: z
+    .enum(adjustmentPurposes)
+    .exactOptional()
+    .describe("Set for an adjustment that corrects nothing."),
+};
+
 export const timelineEntry = z
   .object({
     id: z.string(),
     at: time,
     state: timelineState,
-    origin: z
-      .enum(unpaidOrigins)
-      .exactOptional()
-      .describe("Set if the row moves free credit, or a balance from another product."),
-    purpose: z
-      .enum(adjustmentPurposes)
-      .exactOptional()
-      .describe("Set for an adjustment that corrects nothing."),
+    ...creditMarks,
     service: z
       .enum(copierServices)
       .exactOptional()

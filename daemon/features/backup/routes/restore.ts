@@ -2,7 +2,7 @@
 // sees what it contains and what would be lost, and then it is applied.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { moneyOut, text, time } from "#http/schemas/shapes.ts";
+import { done, moneyOut, startedAt, text, time } from "#http/schemas/shapes.ts";
 
 const restoreView = z
   .object({
@@ -84,7 +84,7 @@ export const restoreRoutes = defineRoutes("box", {
     summary: { en: "Discard the uploaded backup", fr: "Supprimer la sauvegarde importée" },
     permission: "settings.change",
     ...usualSafeguards,
-    answer: z.object({ done: z.literal(true) }),
+    answer: done,
   },
   "POST /api/v1/restore/start": {
     summary: {
@@ -97,7 +97,7 @@ export const restoreRoutes = defineRoutes("box", {
     repeat: "runs-again",
     body: z.strictObject({ id: text, name: text, password: z.string().max(1024).exactOptional() }),
     answer: z.object({
-      startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+      startedAt,
     }),
   },
 });

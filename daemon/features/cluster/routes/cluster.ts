@@ -9,7 +9,11 @@ import type { Precautions } from "#domain/boxes/precautions.ts";
 import { precautionSteps } from "#domain/boxes/precautions.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { longText, queryBoolean, text, time } from "#http/schemas/shapes.ts";
+import { done, longText, queryBoolean, startedAt, text, time } from "#http/schemas/shapes.ts";
+
+const role = z
+  .enum(["alone", "voter", "observer"])
+  .describe("`voter`: it votes in the cluster. `observer`: it only follows. `alone`: it is in no cluster.");
 
 const boxView = z
   .object({
@@ -17,11 +21,7 @@ const boxView = z
     name: z.string(),
     place: z.string().exactOptional(),
     site: z.string().exactOptional(),
-    role: z
-      .enum(["alone", "voter", "observer"])
-      .describe(
-        "`voter`: it votes in the cluster. `observer`: it only follows. `alone`: it is in no cluster.",
-      ),
+    role,
     here: z.boolean(),
     executor: z.boolean().describe("This box executes the cluster's commands now."),
     state: z.enum(["reached", "silent", "removed"]),
@@ -81,11 +81,7 @@ const boxView = z
 
 const clusterView = z
   .object({
-    role: z
-      .enum(["alone", "voter", "observer"])
-      .describe(
-        "`voter`: it votes in the cluster. `observer`: it only follows. `alone`: it is in no cluster.",
-      ),
+    role,
     linked: z.boolean().describe("This box can reach the voters."),
     cutOffSince: time.exactOptional(),
     level: z.int().describe("The feature level, which rises once every box is upgraded."),
@@ -113,9 +109,8 @@ const clusterView = z
   .meta({ id: "Cluster" }) satisfies z.ZodType<ClusterView>;
 
 const restartResponse = z.object({
-  startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+  startedAt,
 });
-const done = z.object({ done: z.literal(true) });
 const boxParams = z.object({ box: text.max(100) });
 const recovery = z.strictObject({ name: text.max(100), proof: z.string().max(1024).exactOptional() });
 

@@ -1,7 +1,7 @@
 // API routes for the payments that wait for an administrator since a token brought their box back.
 import { z } from "zod";
 import { defineRoutes } from "#http/route.ts";
-import { moneyOut, text, time } from "#http/schemas/shapes.ts";
+import { done, moneyOut, text, time } from "#http/schemas/shapes.ts";
 
 /** The list shows this many payments at a time. The next ones move up as these are decided. */
 export const maxListedPayments = 200;
@@ -53,6 +53,6 @@ export const heldPaymentRoutes = defineRoutes("cluster", {
     repeat: "by-key",
     params,
     body: z.strictObject({ reason: text.max(200) }),
-    answer: z.object({ done: z.literal(true) }),
+    answer: done,
   },
 });

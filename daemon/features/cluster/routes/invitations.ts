@@ -5,7 +5,7 @@ import type { InvitedBox } from "#domain/boxes/join-token.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { text, time } from "#http/schemas/shapes.ts";
+import { done, text, time } from "#http/schemas/shapes.ts";
 
 const invitedBox = z.object({
   name: z.string(),
@@ -47,6 +47,6 @@ export const invitationRoutes = defineRoutes("cluster", {
     permission: "cluster.change",
     ...usualSafeguards,
     params: z.object({ name: text.max(100) }),
-    answer: z.object({ done: z.literal(true) }),
+    answer: done,
   },
 });

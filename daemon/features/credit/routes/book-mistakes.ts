@@ -5,7 +5,7 @@ import { mistakeKinds } from "#domain/money/book-mistakes.ts";
 import type { Vat } from "#domain/money/vat.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { count, moneyOut, time } from "#http/schemas/shapes.ts";
+import { count, moneyOut, nonNegativeInt, time } from "#http/schemas/shapes.ts";
 
 const mistake = z
   .object({
@@ -38,7 +38,7 @@ export const bookMistakeRoutes = defineRoutes("books", {
     },
     permission: "ledger.verify",
     query: z.strictObject({
-      skip: z.coerce.number().int().min(0).default(0).describe("How many rows to leave out at the start."),
+      skip: nonNegativeInt.default(0).describe("How many rows to leave out at the start."),
       limit: count(1_000).default(100),
     }),
     answer: z.object({

@@ -1,8 +1,10 @@
 // Routes of the search for movements of money.
+
 import { z } from "zod";
-import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
 import { defineRoutes } from "#http/route.ts";
-import { byName, count, moneyOut, purse, time } from "#http/schemas/shapes.ts";
+import { byName, count, moneyOut, nonNegativeInt, periodFilter, purse, time } from "#http/schemas/shapes.ts";
+import { creditMarks } from "#http/schemas/timeline.ts";
+import { transferNames } from "./ledger.ts";
 
 const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
 
@@ -12,14 +14,7 @@ const entry = z
     id: z.string(),
     at: time,
     kind,
-    origin: z
-      .enum(unpaidOrigins)
-      .exactOptional()
-      .describe("Set if the row moves free credit, or a balance from another product."),
-    purpose: z
-      .enum(adjustmentPurposes)
-      .exactOptional()
-      .describe("Set for an adjustment that corrects nothing."),
+    ...creditMarks,
     login: z.string().describe("Empty for an allocation to a budget."),
     userName: z.string().exactOptional(),
     userId: z.string().exactOptional(),
@@ -31,16 +26,11 @@ const entry = z
     by: z.string(),
     byName,
     reason: z.string().exactOptional(),
-    transferNames: z
-      .string()
-      .exactOptional()
-      .describe("For a transfer, `reason` with names in place of the two logins."),
+    transferNames,
     job: z.string().exactOptional(),
   })
   .meta({ id: "Entry" });
 export type EntryView = z.output<typeof entry>;
-
-const nonNegativeInt = z.coerce.number().int().min(0);
 
 export const entryRoutes = defineRoutes("books", {
   "GET /api/v1/ledger/entries": {
@@ -52,8 +42,7 @@ export const entryRoutes = defineRoutes("books", {
     query: z.strictObject({
       search: z.string().max(64).exactOptional(),
       kind: kind.exactOptional(),
-      from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
-      to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
+      ...periodFilter,
       least: nonNegativeInt
         .exactOptional()
         .describe("The smallest absolute amount, in ten-thousandths of the currency unit."),

@@ -1,11 +1,17 @@
 // Routes of the ledger: its dump, its verification, its yearly archive, and the statement of one user.
+
 import { z } from "zod";
-import { adjustmentPurposes, unpaidOrigins } from "#domain/money/credit-origin.ts";
 import { paymentMeans } from "#domain/money/movement.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { byName, count, moneyOut, time, typedLogin } from "#http/schemas/shapes.ts";
+import { creditMarks } from "#http/schemas/timeline.ts";
 
 const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
+
+export const transferNames = z
+  .string()
+  .exactOptional()
+  .describe("For a transfer, `reason` with names in place of the two logins.");
 
 export const statementRow = z
   .object({
@@ -18,22 +24,12 @@ export const statementRow = z
     by: z.string(),
     byName,
     reason: z.string().exactOptional(),
-    transferNames: z
-      .string()
-      .exactOptional()
-      .describe("For a transfer, `reason` with names in place of the two logins."),
+    transferNames,
     means: z
       .enum(paymentMeans)
       .exactOptional()
       .describe("The means of payment, if it is not the usual one for this kind of ledger row."),
-    origin: z
-      .enum(unpaidOrigins)
-      .exactOptional()
-      .describe("Set if the row moves free credit, or a balance from another product."),
-    purpose: z
-      .enum(adjustmentPurposes)
-      .exactOptional()
-      .describe("Set for an adjustment that corrects nothing."),
+    ...creditMarks,
     job: z.string().exactOptional(),
     title: z
       .string()

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { RowId } from "#domain/ids.ts";
 import { clearingWays, suspenseReasons } from "#domain/money/suspense.ts";
 import { defineRoutes } from "#http/route.ts";
-import { moneyOut, text, time } from "#http/schemas/shapes.ts";
+import { done, moneyOut, nonNegativeInt, text, time } from "#http/schemas/shapes.ts";
 
 const suspendedRow = z
   .object({
@@ -37,7 +37,7 @@ export const suspenseRoutes = defineRoutes("books", {
     },
     permission: "ledger.verify",
     query: z.object({
-      skip: z.coerce.number().int().min(0).default(0).describe("How many rows to leave out at the start."),
+      skip: nonNegativeInt.default(0).describe("How many rows to leave out at the start."),
     }),
     answer: z.object({ rows: z.array(suspendedRow), count: z.int(), total: moneyOut }),
   },
@@ -59,6 +59,6 @@ export const suspenseRoutes = defineRoutes("books", {
       how: z.enum(clearingWays),
       reason: text,
     }),
-    answer: z.object({ done: z.literal(true) }),
+    answer: done,
   },
 });

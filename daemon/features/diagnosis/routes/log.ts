@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { defineRoutes } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { count, time } from "#http/schemas/shapes.ts";
+import { count, nonNegativeInt, time } from "#http/schemas/shapes.ts";
 import type { LogFileLine } from "#runtime/logs/log-line.ts";
 
 const levels = ["debug", "info", "warn", "error"] as const;
@@ -34,8 +34,8 @@ const logFilter = {
   level: z.enum(levels).default("debug").describe("The lowest level to include."),
   part: z.string().max(40).exactOptional().describe("Only the lines of this component."),
   text: z.string().max(100).exactOptional(),
-  since: z.coerce.number().int().min(0).exactOptional().describe("In milliseconds since 1970."),
-  before: z.coerce.number().int().min(0).exactOptional().describe("In milliseconds since 1970."),
+  since: nonNegativeInt.exactOptional().describe("In milliseconds since 1970."),
+  before: nonNegativeInt.exactOptional().describe("In milliseconds since 1970."),
 };
 
 export const logRoutes = defineRoutes("box", {

@@ -65,6 +65,10 @@ const fingerprint = z
     "SHA-256 of a server's own certificate, as an administrator confirmed it. It is trusted regardless of its issuer.",
   );
 
+export const groupNames = text(1000)
+  .exactOptional()
+  .describe("Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.");
+
 export const directoryOptions = z.strictObject({
   address,
   fallbacks: z
@@ -114,11 +118,7 @@ export const directoryOptions = z.strictObject({
   groupBase: text(1000)
     .exactOptional()
     .describe("The search base for groups. Defaults to the whole tree that holds `base`."),
-  groupNames: text(1000)
-    .exactOptional()
-    .describe(
-      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
-    ),
+  groupNames,
   schedule: scheduleSchema.default({}),
 });
 export type DirectoryOptions = z.output<typeof directoryOptions>;

@@ -1,21 +1,14 @@
 // The settings of a source that pushes by SCIM: which attributes map to which user fields. Pure.
 import { z } from "zod";
 import { pseudoAttributes } from "./clouds/cloud-settings.ts";
-import { attributeList, type MappedField, mappedFields } from "./ldap-settings.ts";
+import { attributeList, groupNames, type MappedField, mappedFields } from "./ldap-settings.ts";
 
 export const scimOptions = z.strictObject({
   attributes: z
     .partialRecord(z.enum(mappedFields).exclude(["id"]), attributeList)
     .default({})
     .describe("As for an LDAP directory. The id is always the one that the box gave."),
-  groupNames: z
-    .string()
-    .trim()
-    .max(1000)
-    .exactOptional()
-    .describe(
-      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
-    ),
+  groupNames,
 });
 export type ScimOptions = z.output<typeof scimOptions>;
 

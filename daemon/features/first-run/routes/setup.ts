@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { login, longText, newPassword, text } from "#http/schemas/shapes.ts";
+import { done, login, longText, newPassword, text } from "#http/schemas/shapes.ts";
 
 const code = z.string().min(1).max(64);
 
@@ -65,6 +65,6 @@ export const setupRoutes = defineRoutes("setup", {
     who: "anyone",
     ...usualSafeguards,
     body: z.strictObject({ code, token: longText }),
-    answer: z.object({ done: z.literal(true) }),
+    answer: done,
   },
 });

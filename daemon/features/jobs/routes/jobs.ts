@@ -22,6 +22,7 @@ import {
   login,
   maxTextLength,
   moneyOut,
+  nonNegativeInt,
   printerName,
   purse,
   queryBoolean,
@@ -258,7 +259,6 @@ export const shownEffect = z
   );
 
 const attributeFilter = z.string().trim().max(maxTextLength).exactOptional();
-const nonNegativeInt = z.coerce.number().int().min(0);
 const params = z.object({ job: jobRef });
 
 export const jobRoutes = defineRoutes("jobs", {

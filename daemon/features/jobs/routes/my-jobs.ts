@@ -11,7 +11,9 @@ import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
 import { offerView } from "#http/schemas/offered-pages.ts";
 import { priceLine } from "#http/schemas/price-line.ts";
 import {
+  colorMode,
   done,
+  jobLock,
   jobRef,
   jobSecret,
   moneyOut,
@@ -20,6 +22,7 @@ import {
   purseStanding,
   queryBoolean,
   queueName,
+  sides,
   stoppedView,
   text,
   time,
@@ -36,8 +39,8 @@ export const myJobView = jobView
   .extend({
     places: z.array(jobPlace).describe("The printers on which the job could be printed."),
     order: z.string().exactOptional().describe("The print room order that this job belongs to."),
-    color: z.enum(["auto", "monochrome", "color"]),
-    sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
+    color: colorMode,
+    sides,
     layout: layout.describe("Pages per side, or booklet."),
     finishing,
     finishings: z
@@ -123,10 +126,7 @@ export const myJobView = jobView
       .enum(holdPeriods)
       .exactOptional()
       .describe("For a scheduled job, the period in which it will print automatically."),
-    lock: z
-      .enum(["document", "pin"])
-      .exactOptional()
-      .describe("What the owner must enter before the job prints: the document's password or the job's PIN."),
+    lock: jobLock,
   })
   .meta({ id: "MyJob" });
 export type MyJobView = z.output<typeof myJobView>;
@@ -298,8 +298,8 @@ export const myJobRoutes = defineRoutes("me", {
     params,
     body: z.strictObject({
       copies: z.int().min(1).max(999).exactOptional(),
-      color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
-      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
+      color: colorMode.exactOptional(),
+      sides: sides.exactOptional(),
       layout: layout.exactOptional().describe("Pages per side, or a booklet folded in the middle."),
       finishing: finishing.exactOptional(),
       options: optionValues

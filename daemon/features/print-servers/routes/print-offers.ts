@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { maxTicketCopies } from "#domain/jobs/document.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { jobId, moneyOut, text } from "#http/schemas/shapes.ts";
+import { jobId, moneyOut, sides, text } from "#http/schemas/shapes.ts";
 
 const job = z.object({ job: jobId });
 const state = z.object({
@@ -25,7 +25,7 @@ export const printOfferRoutes = defineRoutes("queues", {
       login: text,
       title: text,
       copies: z.coerce.number().int().min(1).max(maxTicketCopies).default(1),
-      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
+      sides: sides.default("one-sided"),
       options: z
         .string()
         .max(4000)

@@ -8,7 +8,7 @@ import type { LoadedTray } from "#domain/jobs/options/print-options.ts";
 import { isOptionName } from "#domain/jobs/options/print-options.ts";
 import type { QueueDefaults } from "#domain/printers/queue-defaults.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { optionName } from "#http/schemas/shapes.ts";
+import { optionName, sides } from "#http/schemas/shapes.ts";
 
 const optionValue = z.string().refine(isOptionName);
 
@@ -37,7 +37,7 @@ export const loadedTray = z.object({
 
 export const queueDefaults = z.strictObject({
   color: z.enum(["auto", "monochrome"]).exactOptional(),
-  sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
+  sides: sides.exactOptional(),
   options: optionValues.exactOptional(),
 } satisfies ShapeOf<QueueDefaults>);
 export type QueueDefaultsView = z.output<typeof queueDefaults>;

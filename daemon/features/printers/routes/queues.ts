@@ -23,32 +23,38 @@ const release = z
   .enum(["manual", "automatic"])
   .describe("What a card tap does for users with no preference: list their jobs, or print them.");
 
+const mode = z
+  .enum(["direct", "pull", "tracked"])
+  .describe("`direct`: prints at once. `pull`: waits for a card. `tracked`: is recorded, and never held.");
+
+const raw = z
+  .boolean()
+  .exactOptional()
+  .describe("Documents pass byte for byte, also those that cannot be counted.");
+
+const least = z
+  .enum(["none", "named", "bound", "proven"])
+  .describe("The least certainty about a sender at which a job gets an owner.");
+
+const tell = z
+  .enum(["auto", "held", "completed"])
+  .describe("The state that clients are told for a held job. `auto` chooses by the client.");
+
 export const queueView = z
   .object({
     name: z.string(),
     shared: sharedMark,
-    mode: z
-      .enum(["direct", "pull", "tracked"])
-      .describe(
-        "`direct`: prints at once. `pull`: waits for a card. `tracked`: is recorded, and never held.",
-      ),
+    mode,
     printers: z.array(z.string()),
     title: title.exactOptional(),
     trustedComputers: z.array(z.string()).describe("Addresses and networks whose user names are trusted."),
     release,
-    least: z
-      .enum(["none", "named", "bound", "proven"])
-      .describe("The least certainty about a sender at which a job gets an owner."),
-    tell: z
-      .enum(["auto", "held", "completed"])
-      .describe("The state that clients are told for a held job. `auto` chooses by the client."),
+    least,
+    tell,
     closed: z.boolean().describe("Accepts no jobs until it is reopened."),
     paused: z.boolean().describe("Holds all jobs, or only new ones, until it is resumed."),
     driver: queueDriver.exactOptional(),
-    raw: z
-      .boolean()
-      .exactOptional()
-      .describe("Documents pass byte for byte, also those that cannot be counted."),
+    raw,
     default: z.boolean(),
     defaults: queueDefaults.describe("Default print options."),
     uri: z.string(),
@@ -88,11 +94,7 @@ export const queueRoutes = defineRoutes("queues", {
     params: queue,
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
-      mode: z
-        .enum(["direct", "pull", "tracked"])
-        .describe(
-          "`direct`: prints at once. `pull`: waits for a card. `tracked`: is recorded, and never held.",
-        ),
+      mode,
       printers: z
         .array(printerName)
         .min(1)
@@ -104,14 +106,8 @@ export const queueRoutes = defineRoutes("queues", {
         .max(maxQueuePrinters)
         .exactOptional()
         .describe("Computers that sign people in: the user name they give is trusted as a sign-in."),
-      least: z
-        .enum(["none", "named", "bound", "proven"])
-        .exactOptional()
-        .describe("The least certainty about a sender at which a job gets an owner."),
-      tell: z
-        .enum(["auto", "held", "completed"])
-        .exactOptional()
-        .describe("The state that clients are told for a held job. `auto` chooses by the client."),
+      least: least.exactOptional(),
+      tell: tell.exactOptional(),
       release: release.exactOptional(),
       closed: z.boolean().exactOptional(),
       paused: z.boolean().exactOptional(),
@@ -121,10 +117,7 @@ export const queueRoutes = defineRoutes("queues", {
       driver: queueDriverIn
         .exactOptional()
         .describe("The files of this driver pass to its printers unconverted; false: all are converted."),
-      raw: z
-        .boolean()
-        .exactOptional()
-        .describe("Documents pass byte for byte, also those that cannot be counted."),
+      raw,
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
     }),

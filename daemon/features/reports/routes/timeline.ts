@@ -1,10 +1,8 @@
 // Route for a user's timeline of jobs and money, which helps support staff see why the user could not print.
 import { z } from "zod";
 import { defineRoutes } from "#http/route.ts";
-import { count, printerName, typedLogin } from "#http/schemas/shapes.ts";
+import { count, nonNegativeInt, periodFilter, printerName, typedLogin } from "#http/schemas/shapes.ts";
 import { timelineEntry, timelineState } from "#http/schemas/timeline.ts";
-
-const nonNegativeInt = z.coerce.number().int().min(0);
 
 export const timelineRoutes = defineRoutes("people", {
   "GET /api/v1/users/{login}/timeline": {
@@ -15,8 +13,7 @@ export const timelineRoutes = defineRoutes("people", {
     permission: "people.see",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
-      from: nonNegativeInt.exactOptional().describe("The start of the period, in milliseconds since 1970."),
-      to: nonNegativeInt.exactOptional().describe("The end of the period, in milliseconds since 1970."),
+      ...periodFilter,
       state: timelineState.exactOptional(),
       printer: printerName.exactOptional(),
       before: nonNegativeInt

@@ -2,7 +2,7 @@
 // data that scripts use.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { byName, maxSettingsBodyBytes, time } from "#http/schemas/shapes.ts";
+import { byName, maxSettingsBodyBytes, startedAt, time } from "#http/schemas/shapes.ts";
 
 /** Length limit of a value, enough for the longest list of terminals. */
 const maxValueLength = 500_000;
@@ -68,7 +68,7 @@ const settingsView = z
   .object({
     revision: z.int().describe("Increases with every change of the settings."),
     waits: z.boolean().describe("Some changed settings take effect only at the next restart."),
-    startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+    startedAt,
     settings: z.array(settingView),
     boxes: z
       .array(z.object({ id: z.string(), name: z.string(), here: z.boolean() }))
@@ -146,7 +146,7 @@ export const settingsRoutes = defineRoutes("settings", {
     ...usualSafeguards,
     audit: { act: "restart asked", when: "after" },
     answer: z.object({
-      startedAt: time.describe("When the box started. A client detects a restart by a change of this value."),
+      startedAt,
     }),
   },
 });

@@ -2,11 +2,9 @@
 
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { cardNumber, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
+import { cardNumber, done, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
-
-const done = z.object({ done: z.literal(true) });
 
 const notation = ["hex", "decimal", "facility"] as const;
 const bits = z.int().min(4).max(128);

@@ -5,7 +5,16 @@ import { maxDocumentPages, maxTicketCopies } from "#domain/jobs/document.ts";
 import { stepTopics } from "#domain/jobs/release-refusals.ts";
 import { stepOutcomes, trialSizes, wayNames } from "#domain/jobs/release-step.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { moneyOut, printerName, purse, queueName, text, time, typedLogin } from "#http/schemas/shapes.ts";
+import {
+  moneyOut,
+  printerName,
+  purse,
+  queueName,
+  sides,
+  text,
+  time,
+  typedLogin,
+} from "#http/schemas/shapes.ts";
 
 /** The first moment of the year 2200. */
 const latestTime = 7_258_118_400_000;
@@ -83,7 +92,7 @@ export const trialRoutes = defineRoutes("people", {
         .default(0)
         .describe("How many of the pages have colour."),
       size: z.enum(trialSizes).default("a4"),
-      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
+      sides: sides.default("one-sided"),
       copies: z.int().min(1).max(maxTicketCopies).default(1),
       title: text.exactOptional(),
       activity: text.exactOptional(),

@@ -1,7 +1,13 @@
 // The settings of a source in Microsoft Entra ID or Google Workspace: who reads, who is taken, and which
 // attributes map to which user fields. Pure.
 import { z } from "zod";
-import { attributeList, type MappedField, mappedFields, scheduleSchema } from "../ldap-settings.ts";
+import {
+  attributeList,
+  groupNames,
+  type MappedField,
+  mappedFields,
+  scheduleSchema,
+} from "../ldap-settings.ts";
 
 export const cloudPresets = ["entra", "google"] as const;
 export type CloudPreset = (typeof cloudPresets)[number];
@@ -18,14 +24,7 @@ const common = {
     .describe(
       "As for an LDAP directory. The id is always the cloud's own, by which a sign-in is recognised.",
     ),
-  groupNames: z
-    .string()
-    .trim()
-    .max(1000)
-    .exactOptional()
-    .describe(
-      "Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups.",
-    ),
+  groupNames,
   schedule: scheduleSchema.default({}),
 };
 
