@@ -1,6 +1,6 @@
 // Builds the responses of IPP operations, and maps refusals, faults and broken documents to IPP statuses.
 import type { Refusal } from "#domain/refusal.ts";
-import { attribute, charsetAndLanguage, findAttribute, group } from "#ipp-protocol/build.ts";
+import { attribute, charsetAndLanguage, findAttribute, group, outOfBand } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "#ipp-protocol/message.ts";
 import { type Fault, isFault } from "#runtime/faults.ts";
@@ -56,6 +56,13 @@ export const unsupportedResponse = (
   sentence,
   groups: [group(tags.unsupported, attributes)],
 });
+
+export const notSettableResponse = (attributes: readonly Attribute[], sentence: Sentence): IppResponse =>
+  unsupportedResponse(
+    statuses.attributesNotSettable,
+    attributes.map(({ name }) => outOfBand(name, tags.notSettable)),
+    sentence,
+  );
 
 /**
  * An error response that echoes the unsupported operation attribute `name`. If the request lacks that

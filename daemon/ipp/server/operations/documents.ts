@@ -11,7 +11,6 @@ import {
   mime,
   nameValue,
   numberOf,
-  outOfBand,
   textOf,
   uri,
 } from "#ipp-protocol/build.ts";
@@ -25,10 +24,10 @@ import { type Call, type IppContext, stripControlCharacters } from "../request-v
 import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
 import {
   type IppResponse,
+  notSettableResponse,
   okResponse,
   statusResponse,
   truncateUtf8,
-  unsupportedResponse,
 } from "../responses.ts";
 import { jobPath, queuePath } from "../target.ts";
 import { cancelJob } from "./cancel-hold-release.ts";
@@ -127,14 +126,8 @@ export async function setDocumentAttributes(call: Call, context: IppContext): Pr
   if (!isAddressedJob(found)) return found;
   const requested = groupOf(call.message, tags.document)?.attributes ?? [];
   const readOnly = requested.filter(({ name }) => name !== "document-name");
-  if (readOnly.length > 0) {
-    const notSettable = readOnly.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupportedResponse(
-      statuses.attributesNotSettable,
-      notSettable,
-      "Only the name of a document can be changed.",
-    );
-  }
+  if (readOnly.length > 0)
+    return notSettableResponse(readOnly, "Only the name of a document can be changed.");
   const title = truncateUtf8(stripControlCharacters(textOf(requested, "document-name") ?? ""), 255);
   if (title === "") return statusResponse(statuses.badRequest, "There is no document-name.");
   return buildJobResponse(

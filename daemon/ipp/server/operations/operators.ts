@@ -11,11 +11,11 @@ import type { JobView, QueueChange } from "../print-service-interface.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
+  notSettableResponse,
   okResponse,
   refusalResponse,
   statusResponse,
   truncateUtf8,
-  unsupportedResponse,
 } from "../responses.ts";
 import { queueFieldByAttribute, settablePrinterAttributes } from "../settable-attributes.ts";
 import { cancelJobs } from "./cancel-hold-release.ts";
@@ -76,14 +76,7 @@ const maxValueBytes = 127;
 export const setPrinterAttributes = withQueue(async (queue, call, context) => {
   const requested = call.message.groups.find(({ tag }) => tag === tags.printer)?.attributes ?? [];
   const readOnly = requested.filter(({ name }) => !settablePrinterAttributes.includes(name));
-  if (readOnly.length > 0) {
-    const notSettable = readOnly.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupportedResponse(
-      statuses.attributesNotSettable,
-      notSettable,
-      "The rest of a queue is set in the console.",
-    );
-  }
+  if (readOnly.length > 0) return notSettableResponse(readOnly, "The rest of a queue is set in the console.");
   if (requested.length === 0) return statusResponse(statuses.badRequest, "There are no printer attributes.");
   const change = Object.fromEntries(
     requested.map(({ name }) => [

@@ -2,7 +2,7 @@
 // or not at all.
 import { plainTicket, type Ticket } from "#domain/jobs/document.ts";
 import { isEnded } from "#domain/jobs/job-phase.ts";
-import { outOfBand, textOf } from "#ipp-protocol/build.ts";
+import { textOf } from "#ipp-protocol/build.ts";
 import { statuses } from "#ipp-protocol/codes.ts";
 import { type Attribute, tags } from "#ipp-protocol/message.ts";
 import { actorOfCall } from "../call-identity.ts";
@@ -12,6 +12,7 @@ import { getQueueOffer } from "../queue-capabilities.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
+  notSettableResponse,
   statusResponse,
   translated,
   truncateUtf8,
@@ -57,10 +58,7 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
   if (queue === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));
   if (call.template.length === 0) return statusResponse(statuses.badRequest, "There are no job attributes.");
   const readOnly = call.template.filter(({ name }) => !settableJobAttributes.includes(name));
-  if (readOnly.length > 0) {
-    const notSettable = readOnly.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupportedResponse(statuses.attributesNotSettable, notSettable, translated("ipp.options.fixed"));
-  }
+  if (readOnly.length > 0) return notSettableResponse(readOnly, translated("ipp.options.fixed"));
   if (isEnded(state.state) || view.state !== "pending-held")
     return statusResponse(statuses.notPossible, translated("ipp.job.wrong-state", { state: state.state }));
   const deleted = call.template.filter(isDeletion);
