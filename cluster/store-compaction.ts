@@ -3,6 +3,7 @@
 
 import type { StoreFile, StoreSize } from "./etcd/etcd-database-file.ts";
 import { HistoryHorizon } from "./feed/history-horizon.ts";
+import type { Log } from "./log.ts";
 import { LogRotation } from "./log-rotation.ts";
 import type { Revision, StateStore } from "./store.ts";
 
@@ -39,11 +40,7 @@ export interface StoreUpkeepParts {
   /** Transfers leadership to that member. */
   readonly handOver: (name: string) => Promise<void>;
   readonly clock: { monotonic(): number };
-  readonly log: {
-    info(event: string, facts?: object): void;
-    warn(event: string, facts?: object): void;
-    error(event: string, facts?: object): void;
-  };
+  readonly log: Log;
 }
 
 /** Each compaction scans all keys, so wait until at least this many revisions can be dropped. */

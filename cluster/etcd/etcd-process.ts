@@ -1,9 +1,11 @@
 // Supervises a voter's etcd process: runs it in its own directory, restarts it when it exits, and keeps its
 // last log lines. First kills any etcd that outlived a killed daemon.
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve as resolvePath } from "node:path";
 import { createInterface } from "node:readline";
+import type { Log } from "../log.ts";
 import { requireSupportedEtcd } from "./etcd-binary.ts";
 import {
   announcesLeaderChange,
@@ -29,11 +31,7 @@ export interface EtcdProcessOptions {
   /** Called when etcd logs a change of leader, and whenever it exits. Must not throw. */
   readonly leaderMayHaveChanged?: () => void;
   readonly clock: { monotonic(): number; after(ms: number, act: () => void): () => void };
-  readonly log: {
-    info(event: string, facts?: object): void;
-    warn(event: string, facts?: object): void;
-    error(event: string, facts?: object): void;
-  };
+  readonly log: Log;
 }
 
 export interface EtcdProcess {

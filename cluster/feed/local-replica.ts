@@ -3,6 +3,7 @@
 // revision, it loads a snapshot and reports the differences as one change.
 
 import { errorMessage } from "../error-message.ts";
+import type { Log } from "../log.ts";
 import {
   type Change,
   type KeyValue,
@@ -56,11 +57,7 @@ export interface ProjectionOptions {
   /** The feeds in order of preference; they are tried again each time the link is lost. */
   readonly feeds: readonly Feed[];
   readonly clock: ProjectionClock;
-  readonly log: {
-    info(event: string, facts?: object): void;
-    warn(event: string, facts?: object): void;
-    error(event: string, facts?: object): void;
-  };
+  readonly log: Log;
 }
 
 /** Back-off between two rounds of trying all feeds. */

@@ -2,6 +2,7 @@
 // client counts as a node only if it presents the unexpired certificate recorded for that node. Any other
 // certificate of the authority opens the renewal route alone. TLS session tickets are off and every request
 // is checked, so a removed box loses access at once.
+
 import { constants } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
@@ -9,6 +10,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { TLSSocket } from "node:tls";
+import type { Log } from "../log.ts";
 import { type Credential, type NodeIdentity, readCredential } from "./certificate-authority.ts";
 import { PeerClient, type PeerRequest } from "./peer-client.ts";
 import type { PeerReply } from "./peer-reply.ts";
@@ -71,7 +73,7 @@ export interface PeersOptions {
   /** Looks up a node; undefined if it is not, or no longer, a member of this cluster. */
   readonly known: (node: string) => KnownNode | undefined;
   readonly clock: { now(): number; monotonic(): number; after(ms: number, act: () => void): () => void };
-  readonly log: { info(event: string, facts?: object): void; warn(event: string, facts?: object): void };
+  readonly log: Pick<Log, "info" | "warn">;
 }
 
 /** Timeout for receiving a request's headers. */

@@ -1,7 +1,9 @@
 // The offline journal's file format: one line per entry, linked in a hash chain. Entries are flushed to disk
 // in groups, and each line names its group. A crash can leave only the last group half written. So a broken
 // line that is followed by a later group is real damage, not the result of a crash.
+
 import { createHash } from "node:crypto";
+import type { JournalEntry } from "#state/journal.ts";
 
 /**
  * Encrypts and decrypts an entry's text for the disk. The entry's hash covers the plain
@@ -12,16 +14,7 @@ export interface EntryTexts {
   open(json: string): string;
 }
 
-export interface Entry<Fact> {
-  readonly epoch: number;
-  readonly sequence: number;
-  /** Hash of the previous entry; "" for the first. */
-  readonly after: string;
-  /** When the journal entry was made, in ms since 1970. */
-  readonly at: number;
-  readonly fact: Fact;
-  readonly hash: string;
-}
+export type Entry<Fact> = JournalEntry<Fact>;
 
 /** A position in the offline journal's hash chain: an entry's sequence number and hash. */
 export interface ChainPosition {

@@ -93,7 +93,7 @@ export const listMoneySteps = (fact: JournalFact): readonly MoneyStep[] =>
       ])
     : [fact];
 
-export interface JournalEntry {
+export interface JournalEntry<Fact = JournalFact> {
   /** The box's epoch when it wrote the entry. */
   readonly epoch: number;
   /** Sequence number in the journal, from 1 and without gaps. */
@@ -102,7 +102,7 @@ export interface JournalEntry {
   readonly after: string;
   /** Time of the event by the clock of the box, ms since 1970. */
   readonly at: number;
-  readonly fact: JournalFact;
+  readonly fact: Fact;
   readonly hash: string;
 }
 
