@@ -214,6 +214,8 @@ export interface CopierTerms {
   readonly prices: Readonly<Record<CopierFunction, Money>>;
   /** Set if a print rule refuses the next copy in black. */
   readonly refusal?: Refusal;
+  /** Set if the budget that would pay pays for nothing now. */
+  readonly stopped?: Refusal;
   /** The prices of the whole run after its next copies of a kind, where a rule changes them then. */
   readonly nextProfiles?: Readonly<Partial<Record<CopierFunction, UserPrices>>>;
   /** Remaining credit; unlimited if absent, as are the quotas below. */
@@ -252,7 +254,7 @@ export interface CopierSessionTotals {
   readonly offered?: true;
   /** `busy` means that copies would not be told from those of the person before. */
   readonly obstacle?: CopyObstacle | "busy";
-  /** Set if the obstacle is a print rule. */
+  /** Set if the obstacle is a print rule, or a budget that pays for nothing now. */
   readonly refusal?: Refusal;
   /** For a visitor: the credit that remains after these copies. */
   readonly left?: Money;

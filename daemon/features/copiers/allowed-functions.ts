@@ -74,6 +74,7 @@ export function findCopyObstacle(
     functions.includes("copy") || functions.includes("copy-color");
   if (hasCopies(listAffordableFunctions(terms, unbooked, overrunSheets))) return undefined;
   if (!hasCopies(terms.functions)) return "right";
+  if (terms.stopped) return "budget";
   if (terms.isCutOff) return "cut-off";
   const { credit: _credit, ...withoutLimit } = terms;
   if (!hasCopies(listAffordableFunctions(withoutLimit, unbooked, overrunSheets))) return "quota";

@@ -270,10 +270,11 @@ export const usableAmount = z
 export const facts = z
   .record(z.string(), z.union([z.string(), z.number()]))
   .describe("The values for the placeholders of the message.");
-export const refusal = z.object({
+const anyRefusal = z.object({
   refused: z.string().describe("The code of the refusal."),
   with: facts.exactOptional(),
-}) as z.ZodType as z.ZodType<Refusal>;
+});
+export const refusal = anyRefusal as z.ZodType as z.ZodType<Refusal, z.input<typeof anyRefusal>>;
 export const stopped = refusal
   .exactOptional()
   .describe("Why a budget pays for nothing now, whatever it holds.");

@@ -498,7 +498,7 @@ function buildPaperLines(
 
 /**
  * Every rule of price is here. The sides may be a whole print, the part that came out, or a run of copies. So no
- * sides must cost nothing, and more sides never less.
+ * sides must cost nothing, and a whole must cost what its parts do.
  */
 function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides: boolean): Quote {
   const { group, coin = 1 } = profile;

@@ -162,7 +162,8 @@ function computeTermsOf(
       ? { isCutOff: true }
       : {}),
     ...defined({
-      refusal: black.verdict?.refusal ?? stopped,
+      refusal: black.verdict?.refusal,
+      stopped,
       credit,
       owed: purse === "credit" ? state.get(keys.account(userAccount(id)))?.owed : undefined,
       sitePaysRunOn: copier.sitePaysRunOn,

@@ -118,6 +118,17 @@ test("no sides of a print cost nothing, and more sides never cost less", () => {
   }
 });
 
+test("a print costs what its parts cost, apart from rounding", () => {
+  const hint =
+    'A price now depends on the length of a job. "A new rule of price" in docs/money.md lists the code that adds up parts.';
+  for (const { world, mono, color, seed } of listSchools()) {
+    const whole = chargePrint(world, 3 * mono, 3 * color) ?? 0;
+    const third = chargePrint(world, mono, color) ?? 0;
+    // Each of a price's few lines is rounded by itself.
+    assert.ok(Math.abs(whole - 3 * third) <= 10, `${seed}: ${whole} for three times ${third}. ${hint}`);
+  }
+});
+
 test("the portal's price of a page, and the one that the forecast of a cut uses, are what a page is charged", () => {
   for (const { world, hasRule, seed } of listSchools()) {
     const shown = coreOf(world).accounting.query({ name: "own-prices", user: amelie })?.get(hall);

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { findCopyObstacle } from "#features/copiers/allowed-functions.ts";
 import { previousRelease } from "#state/feature-levels.ts";
 import { answerQuery } from "#state/queries.ts";
 import { SamplePrints } from "#state/release/sample-prints.ts";
@@ -67,7 +68,8 @@ test("copies are the budget's if they were made in time, however late they are b
   world.must(makeCopies("late", 2));
   assert.deepEqual(balancesOf(world), [48_000, 9_000]);
   const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie }, world.reader);
-  assert.partialDeepStrictEqual(terms, { credit: 0, refusal: stopped });
+  assert.partialDeepStrictEqual(terms, { credit: 0, stopped });
+  assert.equal(terms && findCopyObstacle({ ...terms, isCutOff: true }, []), "budget");
 });
 
 test("an ended budget gets the refills up to its last day, and none of those that it missed when it is prolonged", () => {
