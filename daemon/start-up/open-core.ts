@@ -67,8 +67,6 @@ interface CoreParts {
 
 const { version } = about;
 const random = systemRandom;
-/** The log has them all. */
-const maxBrokenAssertions = 3;
 const createSecrecy = (titles: TitleCipher): Secrecy => ({
   salt: () => newSalt(random),
   namelessAct: anonymizeActionId,
@@ -107,7 +105,7 @@ export async function openCore(parts: CoreParts) {
   shutdown.add("security events", securityEvents.flush);
   const recordSecurityEvent = securityEvents.record;
   const base = { data, isDataOlder, box, config, clock, random, log, recordSecurityEvent, shutdown };
-  const brokenAssertions = new Set<string>();
+  const { brokenAssertions, onBug } = watchAssertions(log);
   const { accounting, access, ...upkeep } = await openLedger(engine, {
     ...base,
     texts,
@@ -117,10 +115,7 @@ export async function openCore(parts: CoreParts) {
     failed: diskFailed,
     time,
     isClockRight,
-    onBug: (error) => {
-      log.error("a decision broke an assertion", { error });
-      if (brokenAssertions.size < maxBrokenAssertions) brokenAssertions.add(error.message);
-    },
+    onBug,
     decideOnKeys,
     newId,
     keys: secrets.fingerprints,
@@ -182,6 +177,18 @@ async function unlockSecrets(
   if (secrets.made && inUse)
     log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
   return secrets;
+}
+
+/** The log has them all. */
+const maxBrokenAssertions = 3;
+
+function watchAssertions(log: Log): Pick<StartupCore, "brokenAssertions"> & Pick<LedgerParts, "onBug"> {
+  const brokenAssertions = new Set<string>();
+  const onBug = (error: Error): void => {
+    log.error("a decision broke an assertion", { error });
+    if (brokenAssertions.size < maxBrokenAssertions) brokenAssertions.add(error.message);
+  };
+  return { brokenAssertions, onBug };
 }
 
 interface LedgerParts extends OpenedLedger, Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart"> {

@@ -93,13 +93,13 @@ export const certainRefusalOf = ({ quote, question, refusal }: Explanation): Ref
 export const missingCreditOf = (refusal: Refusal | undefined): Money | undefined =>
   isRefusedAs(refusal, "account-limit-reached") && !refusal.with?.lent ? refusal.with?.missing : undefined;
 
-/** Whether a quota or a budget has too little left, which another printer would seldom change. */
-export const isShortage = (refusal: Refusal): refusal is Refusal<"quota-reached" | "budget-reached"> =>
-  isRefusedAs(refusal, "quota-reached", "budget-reached");
+/** Whether a quota or a budget is lacking, which another printer would seldom change. */
+export const isShortage = ({ refused }: Refusal): boolean =>
+  ["quota", "budget"].includes(reasonOfRefusal(refused).lacks);
 
 /** Notes in a shortage that it counts other jobs, which have not printed yet. */
 export const afterOtherJobs = (refusal: Refusal): Refusal =>
-  isShortage(refusal) ? addFacts(refusal, { afterOthers: 1 }) : refusal;
+  isRefusedAs(refusal, "quota-reached", "budget-reached") ? addFacts(refusal, { afterOthers: 1 }) : refusal;
 
 /** Returns by how much `credit` falls short of the prices that it pays, whatever else refuses the prints. */
 export function computeMissingCredit(

@@ -6,7 +6,7 @@ import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { beginningOf } from "#runtime/days.ts";
 import type { Outcome } from "#state/commands.ts";
-import { withoutEmpty } from "#state/decide/empty-fields.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { priceProfileFields } from "#state/fields/money.ts";
 import type { priceRoutes } from "./routes/prices.ts";

@@ -12,7 +12,7 @@ import { toClusterUri } from "#printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "#printing/printers/printer-monitor.ts";
 import { deriveSnmpUser, encryptSnmpUser } from "#printing/printers/snmp/user.ts";
 import { isFault } from "#runtime/faults.ts";
-import { withoutEmpty } from "#state/decide/empty-fields.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { toStoredSettings } from "#state/fields/printer-settings.ts";
 import { printerFields } from "#state/fields/printers.ts";

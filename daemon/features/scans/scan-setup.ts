@@ -15,7 +15,7 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, notFound, type Refusal } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { hashChosenPassword } from "#runtime/crypto/chosen-password.ts";
-import { withoutEmpty } from "#state/decide/empty-fields.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { parseCloudServers, parseRecipients } from "./destinations/typed-destinations.ts";
 import type { routes } from "./routes.ts";
 

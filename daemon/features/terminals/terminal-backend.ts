@@ -105,7 +105,6 @@ export function createTerminalService({
   const mayActAsOperator = (user: UserId, { name }: Terminal): boolean =>
     verifiedUsers.get(name) === user &&
     (!asksSecondFactor() || accounting.query({ name: "second-factor", user }) !== undefined);
-  const isAtTerminal = (job: Job): boolean => rulesOf(job, clock.now()).isAtTerminal === true;
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
@@ -156,12 +155,12 @@ export function createTerminalService({
     // with its `pin` field only while the job is still locked at this box.
     jobs: (user, terminal) => [
       ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user }), terminal)
-        .filter(isAtTerminal)
+        .filter((job) => rulesOf(job, clock.now()).isAtTerminal)
         .map(({ pin, ...job }) =>
           pin && !isDocumentLost(job) && locks.of({ ...job, pin }) ? { ...job, pin } : job,
         ),
       ...filterJobsForTerminal(accounting, sharedJobs(user, terminal), terminal)
-        .filter(isAtTerminal)
+        .filter((job) => rulesOf(job, clock.now()).isAtTerminal)
         .map((job) => withOwner(accounting, job)),
     ],
     collectRests: (user, terminal) => collectRests({ accounting, stops, unreachableBox }, user, terminal),

@@ -1,6 +1,6 @@
 // What follows from the table of a printer's fields: which are settings, and how they are stored.
 import type { Printer } from "#domain/printers/printing.ts";
-import { withoutEmpty } from "../decide/empty-fields.ts";
+import { withoutEmpty } from "../fields/empty-fields.ts";
 import type { EditedField } from "./field-table.ts";
 import { printerFields } from "./printers.ts";
 

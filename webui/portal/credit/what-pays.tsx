@@ -45,7 +45,7 @@ export function OfferedRemainder({ me: { offered, limited, credit, payer } }: { 
   if (!offered || Object.values(offered.left).every((left) => left === 0)) return null;
   return (
     <Text size="sm" className="figures">
-      {payer && `${say(`refused.budget-${payer.stopped ? "stopped" : "reached"}`)} `}
+      {payer && `${say(payer.stopped ? "refused.budget-stopped" : "refused.budget-reached")} `}
       {say(`portal.offered.${offered.beyond}`, {
         left: describeRemainder(words, offered.left),
         credit: limited ? money(credit) : say("portal.unlimited"),

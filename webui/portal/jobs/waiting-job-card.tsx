@@ -1,6 +1,6 @@
 // Card of one waiting job, with its options, printer, price and print button.
 import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
-import { IconAdjustments, IconArrowBackUp, IconDots, IconPlayerStop, IconTrash } from "@tabler/icons-react";
+import { IconAdjustments, IconArrowBackUp, IconDots, IconTrash } from "@tabler/icons-react";
 import { type ReactElement, useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
@@ -14,7 +14,7 @@ import { ErrorAlert, Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "#sh
 import { OfferNotice } from "#shared/money/offer-notice.tsx";
 import { sanitizeName } from "#shared/names.ts";
 import { priceOrOfferedText, withPrice } from "#words/money/offered-pages.ts";
-import { phaseOfView, phaseRules, printingKeyOf } from "#words/printing/job-phase.ts";
+import { phaseOfView, phaseRules } from "#words/printing/job-phase.ts";
 import { DeleteButton } from "./delete-button.tsx";
 import {
   formatPrinterLabel,
@@ -59,9 +59,9 @@ const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => f
 const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
 const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
 const JobRest = lazySection(() => import("./job-rest.tsx").then((file) => file.JobRest), 42);
-const FinishElsewhereButton = lazySection(
-  () => import("./job-rest.tsx").then((file) => file.FinishElsewhereButton),
-  50,
+const PrintingStatus = lazySection(
+  () => import("./printing-status.tsx").then((file) => file.PrintingStatus),
+  80,
 );
 const UnlockForm = lazySection(() => import("./unlock.tsx").then((file) => file.UnlockForm), 120);
 
@@ -460,37 +460,6 @@ function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoicePr
           })),
         ]}
       />
-    </Stack>
-  );
-}
-
-/** Status of a job that is printing, with a button to stop it. */
-function PrintingStatus({ job }: { readonly job: MyJobView }) {
-  const { say, printerName } = useWords();
-  // Report the outcome in a toast, because the job disappears from the list when it ends.
-  const stop = useApiAction(
-    "POST /api/v1/me/jobs/{job}/stop",
-    { params: { job: job.id } },
-    { toast: ({ sentence = "" }) => sentence },
-  );
-  const isStopped = phaseOfView(job) === "stopped";
-  return (
-    <Stack gap="sm">
-      <StatusBadge tone={isStopped ? "needs" : job.waitsForPrinter ? "waiting" : "ready"}>
-        {job.printer === undefined
-          ? say("job.printing")
-          : say(printingKeyOf(job), { printer: printerName(job.printer) })}
-      </StatusBadge>
-      {job.sentence !== undefined && (
-        <Text size="sm" role="status">
-          {job.sentence}
-        </Text>
-      )}
-      {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
-      <ProblemNotice error={stop.error} />
-      <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>
-        {say("job.stop")}
-      </ActionButton>
     </Stack>
   );
 }

@@ -12,10 +12,10 @@ import {
   done,
   usualRules,
 } from "#state/decide/command-table.ts";
-import { withoutEmpty } from "#state/decide/empty-fields.ts";
 import { isStale, nextVersion } from "#state/decide/optimistic-locking.ts";
 import { versionConflict } from "#state/decide/printers/setup-changes.ts";
 import { appendAuditRow } from "#state/decide/reports/audit.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";

@@ -14,11 +14,11 @@ import { entryOf } from "#domain/people/group-nesting.ts";
 import { hadLogin, listLoginSpans } from "#domain/people/login-spans.ts";
 import { isActiveAdministrator, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { findActingUser, listPeopleBehind } from "#state/people/people-behind.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 
 export interface ApprovalCommands {

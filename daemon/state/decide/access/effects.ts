@@ -116,11 +116,15 @@ export const readBudget: Reader<"/q/budget/"> = ({ before, after }, view) => {
   const given = yearlyAmount(after.refill, calendarOf(view));
   const paysForMore =
     before?.groups !== undefined && (!after.groups || subtractGroups(after.groups, before.groups).length > 0);
+  const paysLonger = before?.lastDay !== undefined && !(after.lastDay && after.lastDay <= before.lastDay);
   return [
-    ...when(after.unlimited && (!before?.unlimited || paysForMore), { unlimited: true, subject }),
+    ...when(after.unlimited && (!before?.unlimited || paysForMore || paysLonger), {
+      unlimited: true,
+      subject,
+    }),
     ...when(
       given > yearlyAmount(before?.refill, calendarOf(view)) ||
-        (given > 0 && reachOf(after) > reachOf(before)),
+        (given > 0 && (reachOf(after) > reachOf(before) || paysLonger)),
       {
         given,
         subject,

@@ -9,10 +9,10 @@ import type {
 import { defined } from "#domain/defined.ts";
 import type { ProviderName } from "#domain/ids.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 
 export interface SamlMetadataCommands {

@@ -20,12 +20,12 @@ import { parseAccount, splitWindowsNames, withWindowsName } from "#domain/people
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromProvider } from "#state/access/voter-secrets.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { type ProviderMemberships, withMemberships } from "#state/people/service-groups.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { findOpenUser, userOfLogin } from "../users.ts";

@@ -15,13 +15,13 @@ import { inks } from "#domain/jobs/charges/size-price.ts";
 import { plainPaper } from "#domain/jobs/options/print-options.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import { priceProfileFields } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { auditChange, versionConflict } from "../printers/setup-changes.ts";
 

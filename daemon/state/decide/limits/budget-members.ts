@@ -11,6 +11,7 @@ import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { actsAsHead } from "#state/access/trusted-credentials.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { userFields } from "#state/fields/people.ts";
 import {
   belongsToUnit,
@@ -23,7 +24,6 @@ import { isBudgetMember, listOwnPurses } from "#state/money/purse-choice.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 

@@ -8,6 +8,7 @@ import type { MoneyRow } from "#domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "#domain/money/money.ts";
 import { badInput, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { namesNewField } from "#state/fields/field-facts.ts";
 import type { ChangeOf } from "#state/fields/field-table.ts";
 import { type BudgetTerm, budgetFields } from "#state/fields/limits.ts";
@@ -24,7 +25,6 @@ import {
   done,
   usualRules,
 } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import {
@@ -101,8 +101,8 @@ export function setBudget(command: Command<"set-budget">, view: View): Budget | 
   return budget;
 }
 
-function validateChange({ refill, share, warnBelow }: BudgetChange): Refusal | undefined {
-  if ((warnBelow ?? 0) < 0) return notPositive;
+function validateChange({ refill, share, ...terms }: BudgetChange): Refusal | undefined {
+  if (Object.values(terms).some((term) => typeof term === "number" && term < 0)) return notPositive;
   for (const amount of [refill, share].flatMap((each) => each?.amount ?? [])) {
     if (amount <= 0) return notPositive;
     if (amount > maxAllocation) return tooMuch;

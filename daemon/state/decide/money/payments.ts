@@ -25,12 +25,12 @@ import type { Payment, PaymentContract, PaymentState } from "#domain/money/payme
 import { findingId, uncreditedKinds } from "#domain/money/payment-finding.ts";
 import type { User } from "#domain/people/user.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { contractFields } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { isSameMovement } from "../repeated-commands.ts";
 import { appendAuditRow } from "../reports/audit.ts";

@@ -17,13 +17,13 @@ import {
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withholdFromSource } from "#state/access/voter-secrets.ts";
 import { findAuditChanges } from "#state/fields/audited-records.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { sourceFields, userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { hasMaxCards } from "../access/credentials.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { bookGrantsOf } from "../money/grant-booking.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { appendAuditRow } from "../reports/audit.ts";

@@ -12,13 +12,13 @@ import { ownFields, type PersonProfile, personFieldNames, pickFields } from "#do
 import { checkFieldsNotSynced } from "#domain/people/synced-fields.ts";
 import type { RoleScope, User } from "#domain/people/user.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import type { EditedField } from "#state/fields/field-table.ts";
 import { userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type PermissionRule, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { endJob } from "../jobs/job-ending.ts";
 import { bookGrantsOf } from "../money/grant-booking.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";

@@ -3,10 +3,10 @@
 // supplies it.
 import type { SourceName } from "#domain/ids.ts";
 import type { User } from "#domain/people/user.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { userFields } from "#state/fields/people.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { maxLogins, removeNamesake, setLogins } from "./people.ts";
 
 interface Naming {

@@ -3,11 +3,11 @@
 import { budgetAccount } from "#domain/limits/purse.ts";
 import type { Unit, UnitKind } from "#domain/people/organisational-unit.ts";
 import { notFound, type Refusal, refuse } from "#domain/refusal.ts";
+import { withoutEmpty } from "#state/fields/empty-fields.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { type CommandOf, type CommandTable, type Done, done, usualRules } from "../command-table.ts";
-import { withoutEmpty } from "../empty-fields.ts";
 import { adoptUnitName, bookDueRefill } from "../limits/budget-booking.ts";
 import { removeBudget } from "../limits/budgets.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";

@@ -5,11 +5,13 @@ import { money } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
 import { findCopyObstacle } from "#features/copiers/allowed-functions.ts";
+import { readBudget } from "#state/decide/access/effects.ts";
 import { previousRelease } from "#state/feature-levels.ts";
 import { answerQuery } from "#state/queries.ts";
 import { SamplePrints } from "#state/release/sample-prints.ts";
 import { SampleSite } from "#state/release/sample-site.ts";
 import { keys } from "#state/storage/keys.ts";
+import { View } from "#state/storage/transaction-view.ts";
 import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { addCopier, library, makeCopies } from "../printers/copier-fixtures.ts";
 import { amelie, byBox, operator } from "../school.ts";
@@ -114,6 +116,19 @@ test("an ended budget is listed only for those whose payer it is, and the consol
     user && new SamplePrints(new SampleSite(reader), user).findHindrance()?.obstacle,
     "stopped-budget",
   );
+});
+
+test("prolonging a budget without a limit needs the same safeguards as opening one, and shortening it none", () => {
+  const before = { owner: letters, unlimited: true, lastDay } as const;
+  const { lastDay: _lastDay, ...endless } = before;
+  const view = new View(() => ({ value: undefined, revision: 0 }), createBudgetSchool().stamp);
+  const counts = [
+    endless,
+    { ...before, lastDay: "2027-01-01" },
+    before,
+    { ...before, lastDay: "2026-01-01" },
+  ].map((after) => readBudget({ before, after }, view).length);
+  assert.deepEqual(counts, [1, 1, 0, 0]);
 });
 
 test("a last day waits until every box is updated, because a box of the previous release would go on paying", () => {

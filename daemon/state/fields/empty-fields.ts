@@ -1,5 +1,5 @@
 // Drops a record's empty fields. An empty string, an empty list, false and 0 all mean "no value".
-import { type AnyTable, hasFact } from "../fields/field-facts.ts";
+import { type AnyTable, hasFact } from "./field-facts.ts";
 
 const isEmpty = (value: unknown): boolean =>
   value === "" || value === false || value === 0 || (Array.isArray(value) && value.length === 0);
