@@ -5,7 +5,6 @@ import { type ReactElement, useState } from "react";
 import type { MyJobView } from "#features/jobs/routes/my-jobs.ts";
 import { useApiAction, useToastWithdrawal } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
-import { ActionButton } from "#shared/buttons.tsx";
 import { CheckboxField } from "#shared/forms/choices.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
 import { useWords } from "#shared/languages/words.tsx";

@@ -127,7 +127,7 @@ test("prolonging a budget without a limit needs the same safeguards as opening o
     { ...before, lastDay: "2027-01-01" },
     before,
     { ...before, lastDay: "2026-01-01" },
-  ].map((after) => readBudget({ before, after }, view).length);
+  ].map((after) => readBudget({ before, after }, view, operator).length);
   assert.deepEqual(counts, [1, 1, 0, 0]);
 });
 
