@@ -19,7 +19,7 @@ import { ManualClock } from "#test/fakes/clock.ts";
 
 const box = "b-1" as BoxId;
 const by = { kind: "operator", name: "odile" } as const;
-const heldJob = (id: string) => ({ id, state: "pending-held" });
+const heldJob = (id: string) => ({ id, state: "pending-held", reasons: [], sender: {} });
 
 const prepared: PreparedBackup = {
   places: ["store", "books.sqlite", "box.json"],
@@ -55,7 +55,11 @@ async function setUp(t: TestContext, more: Partial<RestoreParts> = {}) {
     box,
     config: { box: { name: "Corridor" } },
     accounting: {
-      query: () => [heldJob("j-1"), heldJob("j-new"), { id: "j-out", state: "processing", reservation: "r" }],
+      query: () => [
+        heldJob("j-1"),
+        heldJob("j-new"),
+        { id: "j-out", state: "processing", reasons: [], reservation: "r" },
+      ],
     },
     books: {
       rows: 6,
