@@ -16,10 +16,24 @@ export function buildNightlyBackupView(core: Core, language: Language): NightlyB
   const { accounting, clock } = core;
   const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return { defaults: backupDefaults, version: 0, running: false };
-  const { paused = false, lacksSecrets = false, version = 1, files, failure } = backup;
+  // The record also holds the sealed passphrase, so it is not passed on whole.
+  const {
+    at,
+    folder,
+    user,
+    keep,
+    paused = false,
+    lacksSecrets = false,
+    version = 1,
+    files,
+    failure,
+  } = backup;
   const [last] = files;
   const plan: NightlyBackupView["plan"] & object = completeView({
-    ...backup,
+    at,
+    folder,
+    user,
+    keep,
     paused,
     lacksSecrets,
     sameDisk: isOnOwnDisk(backup),
