@@ -6,9 +6,7 @@ import { refuse } from "#domain/refusal.ts";
 import type { Call } from "#http/handler.ts";
 import { beginningOf } from "#runtime/days.ts";
 import type { Outcome } from "#state/commands.ts";
-import { withoutEmpty } from "#state/fields/empty-fields.ts";
-import { namesNewField } from "#state/fields/field-facts.ts";
-import { priceProfileFields } from "#state/fields/money.ts";
+import { setsNewPrice } from "#state/fields/money.ts";
 import type { priceRoutes } from "./routes/prices.ts";
 
 type PriceChange = Call<(typeof priceRoutes)["PUT /api/v1/prices/{price}"]>["body"];
@@ -21,10 +19,7 @@ export async function savePrice(
   by: Actor,
 ): Promise<Outcome<"set-price">> {
   const { version, from: day, tariff = {}, ...prices } = change;
-  if (
-    namesNewField(priceProfileFields, withoutEmpty(prices)) &&
-    !core.accounting.query({ name: "every-box-updated" })
-  )
+  if (setsNewPrice(prices) && !core.accounting.query({ name: "every-box-updated" }))
     return refuse("upgrade-under-way");
   const expectedVersion = version === undefined ? {} : { version };
   const from =

@@ -1,12 +1,19 @@
 // The fields of prices, tills, payment contracts and the bookkeeper's settings. `field-table.ts` explains the
 // entries.
-import { amountFacts, forEachAmount, type PriceProfile, type Prices } from "#domain/jobs/charges/price.ts";
+import {
+  amountFacts,
+  forEachAmount,
+  neutralPrices,
+  type PriceProfile,
+  type Prices,
+} from "#domain/jobs/charges/price.ts";
 import { type AccountNumbers, accountRoles, type BookkeepingSettings } from "#domain/money/bookkeeping.ts";
 import type { GrantPlan } from "#domain/money/grant-plan.ts";
 import { showMoney } from "#domain/money/money.ts";
 import type { PaymentContract } from "#domain/money/payment.ts";
 import type { Till } from "#domain/money/till.ts";
 import type { VatRule } from "#domain/money/vat.ts";
+import { hasFact } from "./field-facts.ts";
 import { type FieldTable, title, unless, within } from "./field-table.ts";
 
 const unlessNeutral = (permille: number | undefined) => (permille === 1_000 ? undefined : permille);
@@ -67,6 +74,14 @@ const prices = {
   },
   groups: { each: { audit: "permille", label: "rule.percent" } },
 } as const satisfies FieldTable<Prices>;
+
+/** Whether a change sets a price that the previous release lacks. A form also sends those that stay neutral. */
+export const setsNewPrice = (change: object): boolean =>
+  Object.entries(change).some(
+    ([field, value]) =>
+      hasFact(prices, field, "isNew") &&
+      JSON.stringify(value) !== JSON.stringify(neutralPrices[field as keyof typeof neutralPrices]),
+  );
 
 export const priceProfileFields = {
   name: "internal",

@@ -33,7 +33,22 @@ export function computeLateSettlement(reservation: Reservation, whole: Settlemen
   };
 }
 
-const quantities = ["impressions", "sheets", "finished", "offered", "amount"] as const;
+type NumberField = {
+  [Field in keyof PriceLine]-?: Required<PriceLine>[Field] extends number ? Field : never;
+}[keyof PriceLine];
+
+/** Whether each number of a price line grows with the pages, or is a rate. */
+const growsWithPages: Record<NumberField, boolean> = {
+  impressions: true,
+  sheets: true,
+  finished: true,
+  offered: true,
+  amount: true,
+  unitPrice: false,
+  permille: false,
+  duplex: false,
+};
+const quantities = (Object.keys(growsWithPages) as NumberField[]).filter((name) => growsWithPages[name]);
 
 /** What a line charges for, whatever its figures. */
 const subjectOf = (line: PriceLine): string =>

@@ -15,9 +15,7 @@ import { inks } from "#domain/jobs/charges/size-price.ts";
 import { plainPaper } from "#domain/jobs/options/print-options.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { isEveryBoxUpdated } from "#state/feature-levels.ts";
-import { withoutEmpty } from "#state/fields/empty-fields.ts";
-import { namesNewField } from "#state/fields/field-facts.ts";
-import { priceProfileFields } from "#state/fields/money.ts";
+import { setsNewPrice } from "#state/fields/money.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -52,8 +50,7 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   const stored = view.get(keys.price(name));
   const before = stored && pricesAt(stored, view.at);
   if (isStale(command, before)) return versionConflict(command, "price", name);
-  if (namesNewField(priceProfileFields, withoutEmpty(change)) && !isEveryBoxUpdated(view))
-    return refuse("upgrade-under-way");
+  if (setsNewPrice(change) && !isEveryBoxUpdated(view)) return refuse("upgrade-under-way");
   const isLater = typeof from === "number" && from > view.at;
   /** The prices in force when this change takes effect. */
   const basis = stored && pricesAt(stored, isLater ? from : view.at);

@@ -1,5 +1,5 @@
 // Property test: whatever a purse's terms and past, everything that asks what it can pay gets the same answer. A
-// black side costs 0.05, as a print and as a copy.
+// black side costs 0.05 and one in colour 0.20, as a print and as a copy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CommandId, type OrderId, refundCommandId, userAccount } from "#domain/ids.ts";
@@ -8,6 +8,8 @@ import { money } from "#domain/money/money.ts";
 import type { User } from "#domain/people/user.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { dayMs } from "#domain/time-units.ts";
+import { listAffordableFunctions } from "#features/copiers/allowed-functions.ts";
+import type { Command } from "#state/commands.ts";
 import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
 import type { BudgetChange } from "#state/decide/limits/budgets.ts";
 import { answerQuery } from "#state/queries.ts";
@@ -102,14 +104,14 @@ const ways: Readonly<Record<string, (world: World, purse: Purse, sides: number) 
     const { reserved } = world.must({ name: "reserve-copies", by: byBox, ...slice });
     return reserved === slice.amount || isWithoutLimit(world, purse);
   },
-  copies: (world, purse, sides) => bookAtCopier(world, purse, sides, "copy"),
+  copies: (world, purse, sides) => bookAtCopier(world, purse, makeCopies("c1", sides)),
   scans: (world, purse, sides) => {
     world.must({
       name: "set-price",
       by: operator,
       profile: { name: defaultPrice, copier: { scan: money(side) } },
     });
-    return bookAtCopier(world, purse, sides, "scan");
+    return bookAtCopier(world, purse, { ...makeCopies("c1", sides), service: "scan" });
   },
   "an order": (world, _purse, sides) => {
     const [order, price] = [{ user: amelie, order: "o1" as OrderId }, money(sides * side)];
@@ -123,27 +125,29 @@ const ways: Readonly<Record<string, (world: World, purse: Purse, sides: number) 
     world.must({ name: "quote-order", by: operator, ...order, price });
     return !isRefusal(world.execute({ name: "answer-order", by: asAmelie, ...order, price }));
   },
-  "a moved charge": (world, purse, sides) => {
-    setBudget(world, theatre, { unlimited: true });
-    setPayer(world, herself, { pays: toBudgetName(theatre) });
-    const reservation = print(world, sides);
-    const move = {
-      id: refundCommandId(reservation),
-      user: amelie,
-      reservation,
-      purse,
-      reason: "wrong payer",
-    };
-    return !isRefusal(world.execute({ name: "move-charge", by: operator, ...move }));
-  },
+  "a moved charge": moveCharge,
 };
+
+function moveCharge(world: World, purse: Purse, black: number, color = 0): boolean {
+  setBudget(world, theatre, { unlimited: true });
+  setPayer(world, herself, { pays: toBudgetName(theatre) });
+  const reservation = print(world, black, color);
+  const move = {
+    id: refundCommandId(reservation),
+    user: amelie,
+    reservation,
+    purse,
+    reason: "wrong payer",
+  };
+  return !isRefusal(world.execute({ name: "move-charge", by: operator, ...move }));
+}
 
 const isWithoutLimit = (world: World, purse: Purse): boolean =>
   answerQuery({ name: "purse", user: amelie, purse }, world.reader)?.spendable === undefined;
 
 /** Pages that are made already are always booked. What the purse cannot pay is another part, or a debt. */
-function bookAtCopier(world: World, purse: Purse, sides: number, service: "copy" | "scan"): boolean {
-  world.must({ ...makeCopies("c1", sides), service });
+function bookAtCopier(world: World, purse: Purse, pages: Command<"book-copies">): boolean {
+  world.must(pages);
   if (purse === "credit") return !world.reader.get(keys.account(userAccount(amelie)))?.owed;
   return lastJobRow(world)?.purse === purse;
 }
@@ -177,4 +181,18 @@ test("prints, copies, scans, orders, moved charges, allowances, screens and samp
   };
   fc.assert(fc.property(purses, check), { numRuns: 100 });
   assert.equal(seen.size, 5, [...seen].join());
+});
+
+test("a copier opens colour, and a purse pays a colour copy or a moved colour page, only if it pays a colour print", () => {
+  const check = (story: Story): void => {
+    const { purse } = story;
+    const world = createSite(story);
+    const printing = copyOf(world);
+    const pays = !isRefusal(tryRelease(printing, sendJob(printing, 0, 1)));
+    const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie }, world.reader);
+    assert.equal(terms && listAffordableFunctions(terms, []).includes("copy-color"), pays, "the copier");
+    assert.equal(bookAtCopier(copyOf(world), purse, makeCopies("c1", 0, 1)), pays, "a copy");
+    assert.equal(moveCharge(copyOf(world), purse, 0, 1), pays, "a moved charge");
+  };
+  fc.assert(fc.property(purses, check), { numRuns: 100 });
 });
