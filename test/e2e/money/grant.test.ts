@@ -68,3 +68,29 @@ test("a terminal prints at once on the grant that its member chooses, and names 
   await press("Aucune activité");
   await shows(/^Payé par l.établissement/, "new-payer");
 });
+
+test("an operator gives a grant a last day, after which the console and the terminal say that it has ended", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await box.quoin("user", "change", "amelie", "--department", "Lettres");
+  await box.quoin("budget", "set", "department:Lettres", "--pays", "--add", "50.00");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/budgets/department:Lettres");
+  await page.getByRole("button", { name: /Dernier jour/ }).click();
+  await page.getByLabel("Dernier jour", { exact: true }).fill("2020-06-30");
+  await picture("admin-budget-last-day");
+  await page.getByRole("button", { name: "Enregistrer" }).click();
+  await page.getByText(/Le budget de «\sLettres\s» a pris fin le 30 juin 2020/).waitFor();
+  await picture("admin-budget-ended");
+
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  const { shows, card } = await openKioskScreen(t, box, {
+    size: { width: 800, height: 480 },
+    language: "fr",
+  });
+  await card();
+  await shows(/a pris fin le 30 juin 2020/, "grant-ended");
+  const prolonged = await box.quoin("budget", "set", "department:Lettres", "--last-day", "");
+  assert.deepEqual([prolonged["spendable"], prolonged["lastDay"]], [500_000, undefined]);
+});
