@@ -85,12 +85,13 @@ test("an operator gives a grant a last day, after which the console and the term
   await picture("admin-budget-ended");
 
   await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
-  const { shows, card } = await openKioskScreen(t, box, {
+  const screen = await openKioskScreen(t, box, {
     size: { width: 800, height: 480 },
     language: "fr",
   });
-  await card();
-  await shows(/a pris fin le 30 juin 2020/, "grant-ended");
+  await screen.card();
+  await screen.waitForElement(screen.page.getByText(/a pris fin le 30\sjuin 2020/));
+  await screen.picture("grant-ended");
   const prolonged = await box.quoin("budget", "set", "department:Lettres", "--last-day", "");
   assert.deepEqual([prolonged["spendable"], prolonged["lastDay"]], [500_000, undefined]);
 });
