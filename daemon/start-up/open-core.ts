@@ -122,9 +122,7 @@ export async function openCore(parts: CoreParts) {
   });
   const record = { ...base, accounting, newId, keys: secrets.fingerprints };
   if (!isDataOlder) await completeRestoredPost(engine, sharedSettings, record);
-  const reading = new LedgerReader(join(data, "books.sqlite"), clock);
-  const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
-  shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
+  const { reading, reporting } = openLedgerReaders(parts);
   const ledger = { books, ...upkeep, reading };
   const outgoing = openOutgoing({ accounting, settings, clock });
   const core: Omit<StartupCore, "catchUp"> = {
@@ -177,6 +175,17 @@ async function unlockSecrets(
   if (secrets.made && inUse)
     log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
   return secrets;
+}
+
+function openLedgerReaders({
+  data,
+  clock,
+  shutdown,
+}: CoreParts): Record<"reading" | "reporting", LedgerReader> {
+  const reading = new LedgerReader(join(data, "books.sqlite"), clock);
+  const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
+  shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
+  return { reading, reporting };
 }
 
 /** The log has them all. */

@@ -27,6 +27,7 @@ interface Standing {
   readonly spendable?: number;
   readonly credit?: number;
   readonly usable?: Usable;
+  readonly stopped?: object;
 }
 
 /** Says what can be spent at this box now, and why that is not the credit. */
@@ -50,6 +51,7 @@ export function payerLabel(language: Language, standing: Standing, money?: Forma
     purse === "credit" || purse === "establishment"
       ? fill(language, purse === "credit" ? "payer.myself" : "payer.establishment", {})
       : (title ?? budgetOwnerOf(purse)?.name ?? purse);
+  if (money && standing.stopped) return `${payer} · ${fill(language, "budget.stopped", {})}`;
   const amount = money && purseAmount(language, standing, money);
   return amount === undefined ? payer : fill(language, "payer.with-rest", { payer, amount });
 }

@@ -162,12 +162,13 @@ function buildColumns(words: Words): Column<BudgetView>[] {
     {
       key: "pays",
       head: say("budget.head.pays"),
-      text: ({ pays }) => say(pays ? "budget.pays.always" : "budget.pays.chosen"),
+      text: ({ pays, stopped }) => (stopped ? "" : say(pays ? "budget.pays.always" : "budget.pays.chosen")),
     },
     {
       key: "refill",
       head: say("budget.refill"),
-      text: ({ refill }) => (refill ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}` : ""),
+      text: ({ refill, stopped }) =>
+        refill && !stopped ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}` : "",
       spare: true,
     },
     { key: "manager", head: say("budget.manager"), text: ({ managerName = "" }) => managerName },
