@@ -47,9 +47,10 @@ export interface ExecutorOptions<Command, Outcome, Stamp> {
   readonly decide: (command: Command, read: ReadKey, stamp: Stamp) => Decision<Outcome>;
   /**
    * Creates the metadata that `decide` gets with a command, such as the time. `order` is the command's place
-   * in its batch.
+   * in its batch. `isMixed` says that it may read newer values of some keys beside older ones of others. Such
+   * records can contradict each other, and its commit would then fail.
    */
-  readonly stamp: (order: number) => Stamp;
+  readonly stamp: (order: number, isMixed: boolean) => Stamp;
   /** Called with each committed batch before its commands resolve. Must not throw or block. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
   /**
@@ -170,7 +171,11 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     let taken = 0;
     for (const proposal of this.#waiting) {
       try {
-        const decision = decide(proposal.command, batch.read, stamp(decided.length));
+        const decision = decide(
+          proposal.command,
+          batch.read,
+          stamp(decided.length, this.#newerValues.size > 0),
+        );
         if (!batch.add(decision.reads, decision.writes)) {
           if (decided.length > 0) break; // the batch is full, so this command is run again in the next one
           throw new RangeError("one command reads or writes more than a transaction takes");

@@ -59,7 +59,7 @@ export function startCommandRouting(
           }),
         );
       },
-      stamp: (order) => ({ at: now(), order }),
+      stamp: (order, isMixed) => ({ at: now(), order, isMixed }),
       pause: () => clock.sleep(electionRetryMs * patience),
     });
     const records = createRecordReader(replica);

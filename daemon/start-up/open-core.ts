@@ -269,7 +269,6 @@ async function openAccounting(
         ...stamp,
         ...skewOf(time),
         secrecy,
-        onBug: parts.onBug,
         departmentsHeadedBy,
         delegatingOperators,
         userSigningInBy,
@@ -280,7 +279,15 @@ async function openAccounting(
       },
       books.findCommand,
     );
-  const propose = engine.start({ box, decide, now: () => clock.now(), knowsPast: () => past.isKnown() });
+  // Previews and rehearsals read their own writes over a state that moves on, so only real decisions report.
+  const decideAndReport: Decide = (command, read, stamp) =>
+    decide(command, read, stamp.isMixed ? stamp : { ...stamp, onBug: parts.onBug });
+  const propose = engine.start({
+    box,
+    decide: decideAndReport,
+    now: () => clock.now(),
+    knowsPast: () => past.isKnown(),
+  });
   const today = (): number => todayOf(parts);
   const access = await openEngineAccess({ ...parts, engine, propose, decide, today });
   const { store } = engine;

@@ -193,6 +193,17 @@ describe("the executor's limits", () => {
     for (let i = 1; i <= 10; i++) assert.deepEqual(await executor.propose(addCommand("a")), [i]);
     assert.equal(on.commits.length, 10, "no commit was refused for what we wrote ourselves");
   });
+
+  test("a command's stamp says whether it reads newer values beside a replica that lags", async () => {
+    const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
+    const stamped: boolean[] = [];
+    const stamp = (_order: number, isMixed: boolean): number => stamped.push(isMixed);
+    for (const projection of [frozen, world.store.projection]) {
+      const executor = world.executorOn(world.store, projection, { stamp });
+      for (const key of ["a", "b"]) await executor.propose(addCommand(key));
+    }
+    assert.deepEqual(stamped, [false, true, false, false]);
+  });
 });
 
 test("a command waits for the local replica to catch up when a key that it depends on has changed", async () => {

@@ -218,6 +218,8 @@ export interface Stamp {
   readonly preview?: true;
   /** The command is a retry; the first attempt may still arrive, however late. */
   readonly again?: boolean;
+  /** Set while the records that are read may be of different revisions, so that a contradiction proves no bug. */
+  readonly isMixed?: boolean;
   /** Is told of a broken assertion, for which the decision wrote nothing or left out an entry of a journal. */
   readonly onBug?: (bug: Bug) => void;
   /** If absent, rows are hashed without a salt, and their ids contain the operation id (`act`) unchanged. */
