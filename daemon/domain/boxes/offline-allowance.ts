@@ -89,7 +89,7 @@ function policyOf(id: AccountId): AllowancePolicy {
 }
 
 interface AllowanceNeed {
-  /** What the box has been lent already. */
+  /** The unspent part of the allowance that the box already has from this account. */
   readonly there: Money;
   /** The price of the person's held jobs. For a budget, also the box's use of it in the last hours. */
   readonly wanted: Money;

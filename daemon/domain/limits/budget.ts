@@ -140,6 +140,6 @@ export interface BudgetStanding {
   readonly spendable: Money;
   readonly warnBelow: Money;
   readonly nextRefill?: string;
-  /** Set if it pays for nothing now, whatever it holds. */
+  /** Set if the budget pays for nothing now, such as after its last day. Holds the refusal that says why. */
   readonly stopped?: Refusal;
 }
