@@ -1,7 +1,8 @@
 // Describes the contents of a past release's data directories, and the settings that they were made with.
-import { globSync } from "node:fs";
+
 import { systemClock } from "#runtime/clock.ts";
 import { hallConfig } from "#test/e2e/support/box-process.ts";
+import { preloadFaketime } from "#test/setup/tools.ts";
 
 export interface ReleasedData {
   /** Creation time, in ms since 1970. Held documents expire a year later. */
@@ -43,7 +44,6 @@ export const releasedConfig = `${hallConfig}spool:\n  holdHours: 8760\n`;
  * time, the held documents in that data would expire once they are a year old.
  */
 export function timeOf({ madeAt }: Pick<ReleasedData, "madeAt">): Readonly<Record<string, string>> {
-  const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
   const seconds = Math.ceil((madeAt - systemClock.now()) / 1000);
-  return { LD_PRELOAD: library, FAKETIME: `${seconds < 0 ? "" : "+"}${seconds}s` };
+  return { ...preloadFaketime(), FAKETIME: `${seconds < 0 ? "" : "+"}${seconds}s` };
 }

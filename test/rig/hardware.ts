@@ -1,12 +1,11 @@
 // Gives a box a disk that can fill up, or a clock that can be set. Only a box that such a fault will hit gets one.
 import { execFile } from "node:child_process";
-import { globSync } from "node:fs";
 import { mkdir, rename, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { systemClock } from "#runtime/clock.ts";
 import { newDirectory, removeDirectory } from "#test/e2e/support/box-process.ts";
-import { needs } from "#test/setup/tools.ts";
+import { needs, preloadFaketime } from "#test/setup/tools.ts";
 import type { LastingFault, LastingKind } from "./plan.ts";
 import type { Machine } from "./site.ts";
 
@@ -77,10 +76,9 @@ export class Hardware implements AsyncDisposable {
   }
 
   async #installClock(box: number): Promise<Record<string, string>> {
-    const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
     await writeFile(this.#clockOf(box), "+0s\n");
     return {
-      LD_PRELOAD: library,
+      ...preloadFaketime(),
       FAKETIME_TIMESTAMP_FILE: this.#clockOf(box),
       FAKETIME_CACHE_DURATION: "1",
       FAKETIME_DONT_FAKE_MONOTONIC: "1",

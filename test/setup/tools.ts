@@ -1,5 +1,5 @@
 // Lists the real third-party programs that tests run against, with their Debian packages.
-import { accessSync, constants, existsSync } from "node:fs";
+import { accessSync, constants, existsSync, globSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { isQuickRun, leaveForRest } from "#test/runner/quick.ts";
 import { etcdBinary } from "./etcd.ts";
@@ -83,6 +83,15 @@ export const debianPackages = {
   "truetype/noto/NotoSansTamil-Regular.ttf": "fonts-noto-core",
   "truetype/wqy/wqy-microhei.ttc": "fonts-wqy-microhei",
 } as const;
+
+/**
+ * Returns the environment in which a program reads its time from libfaketime. The command `faketime` is not used: it
+ * fails if a killed process with the same id has left its semaphore behind.
+ */
+export function preloadFaketime(): { readonly LD_PRELOAD: string } {
+  const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
+  return { LD_PRELOAD: library };
+}
 
 export type Tool = keyof typeof debianPackages;
 

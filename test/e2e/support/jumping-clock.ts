@@ -1,9 +1,9 @@
 // Lets a test advance a real box's clocks by minutes instead of waiting, through libfaketime controlled by a
 // file.
-import { globSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
+import { preloadFaketime } from "#test/setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, until } from "./box-process.ts";
 
 export interface JumpingClock {
@@ -20,7 +20,6 @@ export interface JumpingClock {
 
 /** Creates the clock; it starts `ahead` seconds ahead of real time. */
 export async function createJumpingClock(t: Pick<TestContext, "after">, ahead = 0): Promise<JumpingClock> {
-  const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
   const file = join(directory, "offset");
@@ -32,7 +31,7 @@ export async function createJumpingClock(t: Pick<TestContext, "after">, ahead = 
   await jump(0);
   return {
     jump,
-    env: { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: "1" },
+    env: { ...preloadFaketime(), FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: "1" },
     forward: async (box, seconds) => {
       const from = await fetchBoxTime(box);
       await jump(seconds);

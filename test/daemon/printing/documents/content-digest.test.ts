@@ -7,7 +7,7 @@ import { deflateSync } from "node:zlib";
 import { ContentDigest } from "#printing/documents/content-digest.ts";
 import { writeSimplePdf } from "#printing/documents/plain-pdf.ts";
 import { fc } from "#test/runner/properties.ts";
-import { needs, toolPath } from "#test/setup/tools.ts";
+import { needs, preloadFaketime, toolPath } from "#test/setup/tools.ts";
 
 function digestOf(document: string | Uint8Array, chunkBytes = 65_536): string {
   const bytes = typeof document === "string" ? Buffer.from(document, "latin1") : document;
@@ -22,8 +22,8 @@ type Sender = (document: Uint8Array, job: number) => Promise<Uint8Array>;
 const runOn =
   (program: string, args: (job: number) => readonly string[]): Sender =>
   async (document, job) => {
-    const command = [`2030-01-${job}`, toolPath(program) ?? program, ...args(job)];
-    const running = promisify(execFile)("faketime", command, { encoding: "buffer" });
+    const env = { ...process.env, ...preloadFaketime(), FAKETIME: `@2030-01-${job} 00:00:00` };
+    const running = promisify(execFile)(toolPath(program) ?? program, args(job), { encoding: "buffer", env });
     running.child.stdin?.end(document);
     return (await running).stdout;
   };
