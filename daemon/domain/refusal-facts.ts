@@ -63,8 +63,8 @@ export interface RefusalFacts extends ExtraFacts {
   "budget-in-use": Named & { reserved?: Money; balance?: Money; debt?: Money; group?: string };
   "credit-at-copier": { total?: Money }; // the money is there, but sessions at copiers have reserved it
   "budget-reached": OrRecall<Shortfall & Either<BudgetShortage, { payer: string }>>;
-  // The budget pays for nothing now, whatever it holds. One further fact says why.
-  "budget-stopped": Named & { lastDay?: string; allowsCredit?: Flag };
+  // A `term` of the budget keeps it from paying, whatever it holds. Its value is a day (`on`), an amount or a count.
+  "budget-stopped": Named & { term: string; on?: string; most?: Money; n?: number; allowsCredit?: Flag };
   "card-needs-secret": None; // the reader is over its limit of failed attempts, so every card needs a PIN or password
   "slip-ended": None; // a slip's link was used, or the slip has ended
   "first-password": None; // a slip's password is right, but opens only the choice of a password in a browser

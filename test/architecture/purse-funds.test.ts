@@ -18,7 +18,6 @@ const otherQuestions: Readonly<Record<string, readonly string[]>> = {
     "state/limits/offering-quotas.ts",
     "state/limits/remaining-quota.ts",
     "state/queries/limits/limits.ts",
-    "state/queries/printers/copiers.ts",
   ],
   "how much money can be taken out of an account": [
     "state/decide/limits/budgets.ts",

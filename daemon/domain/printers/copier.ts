@@ -214,8 +214,8 @@ export interface CopierTerms {
   readonly prices: Readonly<Record<CopierFunction, Money>>;
   /** Set if a print rule refuses the next copy in black. */
   readonly refusal?: Refusal;
-  /** Set if the budget that would pay pays for nothing now. */
-  readonly stopped?: Refusal;
+  /** Why the budget that would pay declines the run with its next pages of a kind, whatever it holds. */
+  readonly declined?: Readonly<Partial<Record<CopierFunction, Refusal>>>;
   /** The prices of the whole run after its next copies of a kind, where a rule changes them then. */
   readonly nextProfiles?: Readonly<Partial<Record<CopierFunction, UserPrices>>>;
   /** Remaining credit; unlimited if absent, as are the quotas below. */

@@ -25,6 +25,7 @@ export function listAffordableFunctions(
 ): readonly CopierFunction[] {
   const unlimited = Number.POSITIVE_INFINITY;
   return terms.functions.filter((each) => {
+    if (terms.declined?.[each]) return false;
     const isOnPaper = each === "copy" || each === "copy-color";
     const then = toNextTerms(terms, each);
     const { pages, color, amount } = sumQuotaUse(unbooked, then);
@@ -74,7 +75,7 @@ export function findCopyObstacle(
     functions.includes("copy") || functions.includes("copy-color");
   if (hasCopies(listAffordableFunctions(terms, unbooked, overrunSheets))) return undefined;
   if (!hasCopies(terms.functions)) return "right";
-  if (terms.stopped) return "budget";
+  if (terms.declined?.copy) return "budget";
   if (terms.isCutOff) return "cut-off";
   const { credit: _credit, ...withoutLimit } = terms;
   if (!hasCopies(listAffordableFunctions(withoutLimit, unbooked, overrunSheets))) return "quota";

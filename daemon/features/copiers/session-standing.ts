@@ -124,7 +124,8 @@ function findOutlook(
   if (!parts.meter.open) return warnWithoutLock(terms, unbooked);
   const runsOn = pagesHeldBack(parts.copier, session.isVisitor);
   const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
-  const refusal = obstacle === "right" ? terms.refusal : obstacle === "budget" ? terms.stopped : undefined;
+  const refusal =
+    obstacle === "right" ? terms.refusal : obstacle === "budget" ? terms.declined?.copy : undefined;
   if (terms.credit === undefined || terms.purse) return defined({ obstacle, refusal });
   // An amount is named only where paying it opens the function.
   const { credit, ...ifPaid } = terms;

@@ -10,6 +10,16 @@ export const hasFact = (table: AnyTable, field: string, fact: keyof FieldFacts):
 export const namesNewField = (table: AnyTable, change: object): boolean =>
   Object.keys(change).some((field) => hasFact(table, field, "isNew"));
 
+/** Whether a change removes one of the table's bounds, or moves it outwards. */
+export function loosensBound(table: AnyTable, before: object = {}, after: object): boolean {
+  const values = new Map(Object.entries(after));
+  return Object.entries(before).some(([field, was]) => {
+    const bound = typeof table[field] === "object" && table[field].bound;
+    const now = values.get(field);
+    return bound && (now === undefined || (bound === "upper" ? now > was : now < was));
+  });
+}
+
 /** Drops the table's edited fields. Its internal ones stay, and so do fields that it does not know. */
 export const withoutEdited = <R extends object>(record: R | undefined, table: AnyTable): Partial<R> =>
   Object.fromEntries(

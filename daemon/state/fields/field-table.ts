@@ -67,6 +67,8 @@ export interface FieldFacts {
   readonly keepsEmpty?: true;
   /** The previous release lacks the field, which is therefore refused until every box is updated. */
   readonly isNew?: true;
+  /** The field only holds something back, from above or from below. A switch that forbids is an upper bound. */
+  readonly bound?: "upper" | "lower";
 }
 
 /** `internal` is a field that no operator edits: the record's name, its version, what a box measures. */

@@ -63,7 +63,13 @@ export const budgetFields = {
       zone: "internal",
     },
   },
-  lastDay: { decidesRelease: "indirectly", isNew: true, audit: "day", label: "budget.terms.lastDay" },
+  lastDay: {
+    decidesRelease: "indirectly",
+    isNew: true,
+    bound: "upper",
+    audit: "day",
+    label: "budget.terms.lastDay",
+  },
   warnBelow: { decidesRelease: false, keepsEmpty: true, audit: "money", storedAs: "warnBelow" },
   within: { decidesRelease: false, ...within },
   generation: inert,
@@ -72,6 +78,11 @@ export const budgetFields = {
 
 /** What an operator sets of a budget. `within` follows from who opened it. */
 export type BudgetTerm = Exclude<EditedField<typeof budgetFields>, "within">;
+
+/** The terms that can keep a budget from paying, whatever it holds. */
+export type BudgetBound = {
+  [Term in BudgetTerm]: (typeof budgetFields)[Term] extends { readonly bound: string } ? Term : never;
+}[BudgetTerm];
 
 export const payerFields = {
   owner: "internal",

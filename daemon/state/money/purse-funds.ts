@@ -2,6 +2,7 @@
 // console's samples all ask here, so a rule about paying is one line of this file.
 import { dateAt } from "#domain/calendar.ts";
 import { type AccountId, ownerOf, type UserId } from "#domain/ids.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
 import { type Budget, type BudgetAccount, listRefillSteps, type RefillStep } from "#domain/limits/budget.ts";
 import { budgetAccount, isBudgetAccount, type Purse } from "#domain/limits/purse.ts";
 import { type Account, creditOf, openAccount } from "#domain/money/account.ts";
@@ -9,6 +10,7 @@ import type { GrantPlan } from "#domain/money/grant-plan.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { type Refusal, refuse } from "#domain/refusal.ts";
 import type { RefusalFacts } from "#domain/refusal-facts.ts";
+import type { BudgetBound } from "../fields/limits.ts";
 import { describeShare } from "../limits/remaining-quota.ts";
 import { calendarOf, inPlaceTime } from "../place-time.ts";
 import { keys } from "../storage/keys.ts";
@@ -69,17 +71,35 @@ export function readBudget(view: DatedReader, budget: Budget, isMade = false): P
   return { current, payable: current, isUnlimited: budget.unlimited === true };
 }
 
-/** Says why a budget pays for nothing on a day. One check a line, in the order in which a person is told. */
-function checkBudget(
+/** A print, an order, a run of copies, a scan, a fax or a charge that is moved. Scans and faxes have no sides. */
+export type PagesToPay = Pick<Quote, "total" | "impressions" | "impressionsColor">;
+
+/** Says why a purse does not pay for these pages, whatever it holds. What costs nothing is never declined. */
+export function checkPages(
   view: DatedReader,
-  budget: Budget,
-  day = dateAt(view.today, calendarOf(view).zone ?? "UTC"),
+  purse: Purse | undefined,
+  pages: PagesToPay,
 ): PurseFunds["stopped"] {
-  const stop = (why: Omit<RefusalFacts["budget-stopped"], "name">) =>
-    refuse("budget-stopped", { name: titleOfBudget(view, budget.owner), ...why });
-  if (budget.lastDay !== undefined && day > budget.lastDay) return stop({ lastDay: budget.lastDay });
+  const budget = budgetOfPurse(view, purse);
+  if (!budget || pages.total === 0) return undefined;
+  return checkBudget(view, budget);
+}
+
+/** Says why a budget pays for nothing on a day. One check a line, in the order in which a person is told. */
+function checkBudget(view: DatedReader, budget: Budget, day?: string): PurseFunds["stopped"] {
+  const { lastDay } = budget;
+  const dayOf = (): string => day ?? dateAt(view.today, calendarOf(view).zone ?? "UTC");
+  if (lastDay !== undefined && dayOf() > lastDay) return decline(view, budget, "lastDay", { on: lastDay });
   return undefined;
 }
+
+/** The sentence is the text `budget.declines.TERM`, which can show `{name}` and the value. */
+const decline = (
+  view: DatedReader,
+  { owner }: Budget,
+  term: BudgetBound,
+  value?: Pick<RefusalFacts["budget-stopped"], "on" | "most" | "n">,
+): PurseFunds["stopped"] => refuse("budget-stopped", { name: titleOfBudget(view, owner), term, ...value });
 
 /**
  * Lists the refills that are due to a budget. A box that is cut off adds none, because every such box would add

@@ -77,8 +77,9 @@ export const problems = {
     "The budget of “{name}” has {left} left. Print fewer pages, or pay yourself.",
   "refused.budget-reached.left": "The budget of “{name}” has {left} left. Print fewer pages.",
   "refused.budget-stopped": "The budget no longer pays.",
-  "refused.budget-stopped.ended": "The budget of “{name}” ended on {lastDay}.",
-  "refused.budget-stopped.ended-credit": "The budget of “{name}” ended on {lastDay}. You can pay yourself.",
+  "refused.budget-stopped.term": "{term}",
+  "refused.budget-stopped.term-credit": "{term} You can pay yourself.",
+  "budget.declines.lastDay": "The budget of “{name}” ended on {on}.",
   "refused.purse-not-allowed": "The establishment doesn't pay for this. Choose another payer.",
   "refused.purse-not-allowed.unknown":
     "The account “{account}” is unknown, or is for other people. Choose who pays.",

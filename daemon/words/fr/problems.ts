@@ -82,9 +82,9 @@ export const problems: Translation<typeof english> = {
     "Il reste {left} au budget de « {name} ». Imprimez moins de pages, ou payez vous-même.",
   "refused.budget-reached.left": "Il reste {left} au budget de « {name} ». Imprimez moins de pages.",
   "refused.budget-stopped": "Le budget ne paie plus.",
-  "refused.budget-stopped.ended": "Le budget de « {name} » a pris fin le {lastDay}.",
-  "refused.budget-stopped.ended-credit":
-    "Le budget de « {name} » a pris fin le {lastDay}. Vous pouvez payer vous-même.",
+  "refused.budget-stopped.term": "{term}",
+  "refused.budget-stopped.term-credit": "{term} Vous pouvez payer vous-même.",
+  "budget.declines.lastDay": "Le budget de « {name} » a pris fin le {on}.",
   "refused.purse-not-allowed": "L'établissement ne paie pas cette impression. Choisissez un autre payeur.",
   "refused.purse-not-allowed.unknown":
     "Le compte « {account} » est inconnu, ou réservé à d'autres. Choisissez qui paie.",

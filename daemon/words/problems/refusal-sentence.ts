@@ -38,11 +38,12 @@ export function refusalSentence(
       typeof fact === "number"
         ? formatNumber(language, name, fact, currency, zone)
         : formatString(language, name as keyof AnyFacts, fact, currency);
-  // The refusal's `field` and `detail` values are not shown directly. Each selects another translated text,
+  // The refusal's `field`, `detail` and `term` values are not shown directly. Each selects another translated text,
   // which is inserted instead. The placeholders of that text are filled from the refusal's other values.
   for (const [name, label] of [
     ["field", `field.${values["field"]}`],
     ["detail", `detail.${values["detail"]}`],
+    ["term", `budget.declines.${values["term"]}`],
   ] as const)
     if (isKey(label)) values[name] = fill(language, label, values);
   if (refusal.refused === "bad-input") {
@@ -142,8 +143,7 @@ function formatNumber(
 
 /** A string is shown as it is, unless it is a day, a keyword or an encoded value. */
 function formatString(language: Language, name: keyof AnyFacts, fact: string, currency: string): string {
-  if ((name === "renews" || name === "lastDay") && /^\d+-\d+-\d+$/.test(fact))
-    return formatIsoDay(language, fact);
+  if ((name === "renews" || name === "on") && /^\d+-\d+-\d+$/.test(fact)) return formatIsoDay(language, fact);
   if (name === "effect") return effectText(language, fact);
   if (name === "conditions")
     return joinConditions(

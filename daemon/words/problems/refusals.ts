@@ -405,7 +405,7 @@ export const refusalRules = {
     ipp: "client-error-account-closed",
     http: 403,
     reason: "account-closed",
-    more: { "ended-credit": ["name", "lastDay", "allowsCredit"], ended: ["name", "lastDay"] },
+    more: { "term-credit": ["term", "allowsCredit"], term: ["term"] },
   },
   "purse-not-allowed": {
     ipp: "client-error-account-authorization-failed",

@@ -50,7 +50,9 @@ test('French messages say "boîtier", never "box"', () => {
 test("no full sentence is left untranslated", () => {
   const same = keys.filter(
     (key) =>
-      /^(refused|fault|review)\./.test(key) && JSON.stringify(french[key]) === JSON.stringify(english[key]),
+      /^(refused|fault|review)\./.test(key) &&
+      !/^\{\w+\}$/.test(String(english[key])) &&
+      JSON.stringify(french[key]) === JSON.stringify(english[key]),
   );
   assert.deepEqual(same, []);
 });

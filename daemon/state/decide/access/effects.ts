@@ -12,6 +12,8 @@ import { isMoneyRow } from "#domain/money/ledger.ts";
 import { findMovement, movements } from "#domain/money/movement.ts";
 import { entryOf, subtractGroups } from "#domain/people/group-nesting.ts";
 import type { User } from "#domain/people/user.ts";
+import { loosensBound } from "#state/fields/field-facts.ts";
+import { budgetFields } from "#state/fields/limits.ts";
 import { budgetOf, findListedBudget } from "#state/money/budgets.ts";
 import { findPlanOfMember } from "#state/money/grant-plans.ts";
 import { measureNestingGifts } from "#state/money/nesting-gifts.ts";
@@ -116,15 +118,15 @@ export const readBudget: Reader<"/q/budget/"> = ({ before, after }, view) => {
   const given = yearlyAmount(after.refill, calendarOf(view));
   const paysForMore =
     before?.groups !== undefined && (!after.groups || subtractGroups(after.groups, before.groups).length > 0);
-  const paysLonger = before?.lastDay !== undefined && !(after.lastDay && after.lastDay <= before.lastDay);
+  const isLooser = loosensBound(budgetFields, before, after);
   return [
-    ...when(after.unlimited && (!before?.unlimited || paysForMore || paysLonger), {
+    ...when(after.unlimited && (!before?.unlimited || paysForMore || isLooser), {
       unlimited: true,
       subject,
     }),
     ...when(
       given > yearlyAmount(before?.refill, calendarOf(view)) ||
-        (given > 0 && (reachOf(after) > reachOf(before) || paysLonger)),
+        (given > 0 && (reachOf(after) > reachOf(before) || isLooser)),
       {
         given,
         subject,

@@ -3,14 +3,12 @@ import { defined } from "#domain/defined.ts";
 import { isName, type PriceName, type PrinterName } from "#domain/ids.ts";
 import {
   neutralPrices,
-  type PriceChange,
   type PriceProfile,
   type Prices,
   priceAmounts,
   pricesAt,
-  rebaseScheduledPrices,
-  toTariffField,
 } from "#domain/jobs/charges/price.ts";
+import { type PriceChange, rebaseScheduledPrices, toTariffField } from "#domain/jobs/charges/price-change.ts";
 import { inks } from "#domain/jobs/charges/size-price.ts";
 import { plainPaper } from "#domain/jobs/options/print-options.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";

@@ -43,7 +43,7 @@ import type { User } from "#domain/people/user.ts";
 import { addFacts, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { budgetOf, titleOfBudget } from "#state/money/budgets.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
-import { readPurse } from "#state/money/purse-funds.ts";
+import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { copierNamed, priceCopies } from "#state/prices/copy-pricing.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -214,8 +214,11 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
   if (isRefusal(purse)) return purse;
   const former = unitsOfCharge(rows).activity;
   const owner = budgetOwnerOf(purse);
-  const { payable: account, stopped } = readPurse(view, user.id, purse) ?? {};
-  if (stopped) return stopped;
+  const { sheets, service = "print" } = job;
+  const onPaper = service === "scan" || service === "fax" ? { impressions: 0, impressionsColor: 0 } : job;
+  const declined = checkPages(view, purse, { ...onPaper, total: listed });
+  if (declined) return declined;
+  const account = readPurse(view, user.id, purse)?.payable;
   const beyond =
     owner && account && checkShare(view, user, { owner, account, amount: listed }, command.recalled);
   if (beyond) return addFacts(beyond, { payer: titleOfBudget(view, owner) });
@@ -225,7 +228,6 @@ function planTarget(command: Command, view: View, source: Source): Target | Refu
       ? counted.quotas
       : withQuotaOfActivity(view, counted.quotas, { user, activity, at: job.at });
   const quotas = withShareOf(view, ofUnits, user, purse);
-  const { sheets, service = "print" } = job;
   const sides = { ...whole, sheets, service, total: listed, lines };
   const paidBefore = source.history.findLast((charge) => ownPartOf(charge) > 0);
   const atMost = paidBefore && ((paidBefore.counted ?? job.counted)?.offered ?? noUse);

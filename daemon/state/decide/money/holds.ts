@@ -31,7 +31,7 @@ import { describeShare, listShareAccounts } from "#state/limits/remaining-quota.
 import { unitOfBudget } from "#state/money/budgets.ts";
 import { computeCurrentCredit } from "#state/money/current-credit.ts";
 import { findPresetPurse } from "#state/money/purse-choice.ts";
-import { type PurseFunds, readPurse } from "#state/money/purse-funds.ts";
+import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { withSpendableHere } from "#state/money/usable-accounts.ts";
 import type { PricedPages } from "#state/prices/pricing.ts";
 import { keys } from "#state/storage/keys.ts";
@@ -140,7 +140,7 @@ function holdInPurse(
   const account = openPurse(view, user, purse);
   const funds = readPurse(view, user.id, purse);
   if (!account || !funds) return refuse("account-closed");
-  const refusal = shortfall === "owe" ? undefined : checkFunds(view, user, funds, priced, recalled);
+  const refusal = shortfall === "owe" ? undefined : checkFunds(view, user, funds.payable, priced, recalled);
   if (refusal) return shortfall === "record" && !refusal.with?.recall ? [] : refusal;
   for (const each of [funds.payable, ...listShareAccounts(view, user.id, purse)]) {
     const copying = sumSlicesAgainst(each, view.at, !by || by.kind === "user" ? { user: user.id } : {});
@@ -155,15 +155,16 @@ function holdInPurse(
 function checkFunds(
   view: View,
   user: User,
-  { payable: account, stopped }: PurseFunds,
+  account: Account,
   priced: PricedPages,
   recalled: true | undefined,
 ): ReleaseRefusal | undefined {
   const { purse, total: amount } = priced.quote;
   const owner = budgetOwnerOf(purse);
+  const declined = checkPages(view, purse, priced.quote);
+  if (declined) return addFacts(declined, mentionCredit(view, user));
   const short = checkSpendable(account, amount);
   if (!owner) return short;
-  if (short && stopped) return addFacts(stopped, mentionCredit(view, user));
   return (
     checkShare(view, user, { owner, account, amount }, recalled) ??
     (short &&

@@ -12,11 +12,12 @@ import {
   type UserId,
 } from "#domain/ids.ts";
 import { type Bill, splitAmongHolds } from "#domain/jobs/charges/final-charge.ts";
+import type { Quote } from "#domain/jobs/charges/price.ts";
 import type { Funding, Reservation } from "#domain/jobs/charges/reservation.ts";
 import { addToTally, type Tally } from "#domain/jobs/document.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
 import { chooseOfferedSides, listPriceOf } from "#domain/limits/offered-pages.ts";
-import { budgetOwnerOf, type Purse, type SharedPurse } from "#domain/limits/purse.ts";
+import { budgetOwnerOf, type Purse } from "#domain/limits/purse.ts";
 import { measureOf, type QuotaUse, quotaUseOf } from "#domain/limits/quota-usage.ts";
 import { type Account, fundsOf } from "#domain/money/account.ts";
 import { type CopierSlice, listSlices, sumSlicesAgainst, withSlice } from "#domain/money/copier-slice.ts";
@@ -36,7 +37,7 @@ import {
 } from "#state/limits/remaining-quota.ts";
 import { rememberActivity } from "#state/money/activities.ts";
 import { isBudgetMember } from "#state/money/purse-choice.ts";
-import { readPurse } from "#state/money/purse-funds.ts";
+import { checkPages, readPurse } from "#state/money/purse-funds.ts";
 import { groupsOf } from "#state/people/groups.ts";
 import {
   type CopiedPages,
@@ -206,15 +207,15 @@ export function findCopyingUser(view: View, { user: id }: { readonly user?: User
 type PagesOfPayer = Command<"book-copies"> & { readonly priced: PricedCopies };
 
 /**
- * A budget pays as far as its money and the person's share go. The person pays the rest, and the establishment the
- * run-on, each as a further part of the job.
+ * A budget pays as far as its money and the person's share go, and nothing of a run that it declines. The person pays
+ * the rest, and the establishment the run-on, each as a further part of the job.
  */
 function splitByPayer(view: View, command: Command<"book-copies">, now: number): readonly PagesOfPayer[] {
   const { sides, runOn = [] } = command;
   const copier = copierNamed(view, command.copier);
   const user = findCopyingUser(view, command);
   const { quote, listSides } = priceCopies(view, copier, user, command);
-  const room = user ? computeBudgetRoom(view, user.id, quote.purse, now) : Number.POSITIVE_INFINITY;
+  const room = user ? computeBudgetRoom(view, user.id, quote, now) : Number.POSITIVE_INFINITY;
   const covered = quote.total <= room ? sides : chooseOfferedSides(listSides(), { amount: room }).tally;
   const beyond = covered.reduce((all, each) => addToTally(all, [each], -each.count), sides);
   let job = command.job;
@@ -232,7 +233,9 @@ function splitByPayer(view: View, command: Command<"book-copies">, now: number):
     });
 }
 
-function computeBudgetRoom(view: View, user: UserId, purse: SharedPurse | undefined, now: number): number {
+function computeBudgetRoom(view: View, user: UserId, quote: Quote, now: number): number {
+  const { purse } = quote;
+  if (checkPages(view, purse, quote)) return 0;
   const share = describeShare(view, view.today, user, purse)?.left ?? Number.POSITIVE_INFINITY;
   const budget = purse && readPurse(view, user, purse, true);
   if (!budget || budget.isUnlimited) return share;

@@ -20,9 +20,11 @@ import {
   type CopierTerms,
   copierFunctions,
 } from "#domain/printers/copier.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { type CopyCheck, isCopierOpenAt, judgeCopies } from "#state/decide/printers/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters } from "#state/limits/offering-quotas.ts";
 import { countingAccountOf, quotaLimitsFor } from "#state/limits/remaining-quota.ts";
+import { checkPages, type PagesToPay } from "#state/money/purse-funds.ts";
 import { toRecalledAccount } from "#state/money/usable-accounts.ts";
 import {
   copierNamed,
@@ -153,17 +155,16 @@ function computeTermsOf(
     (each === "scan" ||
       each === "fax" ||
       (each === "copy" ? black.verdict?.allowed : colored.verdict?.allowsColor) === true);
-  const { spendable: credit, stopped } = describePurse(state, id, purse, { box: copier.box, silentBoxes });
+  const credit = describePurse(state, id, purse, { box: copier.box, silentBoxes }).spendable;
   const terms: CopierTerms = {
     functions: isCopierOpenAt(state, copier, state.at, user) ? copierFunctions.filter(isAllowed) : [],
-    ...priceRun(state, { copier, user, sides: run, activity: chosen.activity }, nextCopies),
+    ...priceRun(state, { copier, user, sides: run, activity: chosen.activity }, nextCopies, purse),
     ...toPurseField(purse),
     ...(state.isAlone || describePurse(state, id, purse).usable?.reason === "box-away"
       ? { isCutOff: true }
       : {}),
     ...defined({
       refusal: black.verdict?.refusal,
-      stopped,
       credit,
       owed: purse === "credit" ? state.get(keys.account(userAccount(id)))?.owed : undefined,
       sitePaysRunOn: copier.sitePaysRunOn,
@@ -179,25 +180,35 @@ function computeTermsOf(
   return extendCopierTerms(state, terms, user, activity);
 }
 
-/** Returns the prices of a run as it stands, and the highest that it can have within its next few copies. */
+/** Returns the prices of a run as it stands, the highest within its next few copies, and which of these a purse declines. */
 function priceRun(
   state: StateReader,
   run: Omit<CopyCheck, "own" | "at">,
   nextCopies: number,
-): Pick<CopierTerms, "profiles" | "prices" | "nextProfiles"> {
+  purse: Purse,
+): Pick<CopierTerms, "profiles" | "prices" | "nextProfiles" | "declined"> {
   const own = pricesAtMachine(state, run.user, machineOf(state, run.copier));
   const extend = (count: number, color: boolean): Tally =>
     addToTally(run.sides, [{ color, size: "a4" }], count);
   const judge = (sides: Tally): UserPrices => judgeCopies(state, { ...run, own, at: state.at, sides }).prices;
   const black = judge(extend(run.sides.length > 0 ? 0 : 1, false));
   const colored = run.sides.some(({ color }) => color) ? black : judge(extend(1, true));
-  const changes = (["copy", "copy-color"] as const).flatMap((each) => {
+  const nextProfiles: Partial<Record<CopierFunction, UserPrices>> = {};
+  const declined: Partial<Record<CopierFunction, Refusal>> = {};
+  const checkNext = (each: CopierFunction, pages: PagesToPay): void => {
+    const refusal = checkPages(state, purse, pages);
+    if (refusal) declined[each] = refusal;
+  };
+  for (const each of ["copy", "copy-color"] as const) {
     const longest = extend(nextCopies, each !== "copy");
     const priceAt = (profile: UserPrices): Money => quoteCopies("copy", longest, profile).total;
     const [first, last] = [judge(extend(1, each !== "copy")), judge(longest)];
     const dearest = priceAt(last) > priceAt(first) ? last : first;
-    return priceAt(dearest) === priceAt(black) ? [] : [[each, dearest]];
-  });
+    if (priceAt(dearest) !== priceAt(black)) nextProfiles[each] = dearest;
+    checkNext(each, quoteCopies("copy", longest, dearest));
+  }
+  for (const each of ["scan", "fax"] as const)
+    checkNext(each, { total: priceOneCopy(each, false, own), impressions: 0, impressionsColor: 0 });
   return {
     profiles: { copy: black, "copy-color": colored, scan: own, fax: own },
     prices: {
@@ -206,7 +217,8 @@ function priceRun(
       scan: priceOneCopy("scan", false, own),
       fax: priceOneCopy("fax", false, own),
     },
-    nextProfiles: Object.fromEntries(changes),
+    nextProfiles,
+    ...(Object.keys(declined).length > 0 && { declined }),
   };
 }
 

@@ -6,9 +6,9 @@ import {
   quoteCheapestImpressions,
   quoteDocument,
   quoteFirstImpressions,
-  rebaseScheduledPrices,
   type UserPrices,
 } from "#domain/jobs/charges/price.ts";
+import { rebaseScheduledPrices } from "#domain/jobs/charges/price-change.ts";
 import { pricedSizes } from "#domain/jobs/charges/size-price.ts";
 import { type PrintPlan, planPrint } from "#domain/jobs/conversion-plan.ts";
 import { type PackedFacts, packFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";

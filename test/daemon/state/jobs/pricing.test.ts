@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, PriceName, PrinterName, ReservationId } from "#domain/ids.ts";
-import { type PriceChange, type PriceProfile, pricesAt } from "#domain/jobs/charges/price.ts";
+import { type PriceProfile, pricesAt } from "#domain/jobs/charges/price.ts";
+import type { PriceChange } from "#domain/jobs/charges/price-change.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { plainTicket } from "#domain/jobs/document.ts";
 import type { Job } from "#domain/jobs/job.ts";

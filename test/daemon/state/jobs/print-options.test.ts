@@ -6,9 +6,9 @@ import {
   quoteCheapestImpressions,
   quoteDocument,
   quoteFirstImpressions,
-  rebaseScheduledPrices,
   type UserPrices,
 } from "#domain/jobs/charges/price.ts";
+import { rebaseScheduledPrices } from "#domain/jobs/charges/price-change.ts";
 import { planPrint } from "#domain/jobs/conversion-plan.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "#domain/jobs/document.ts";
 import { allFinishes, finishKinds, kindOfFinish } from "#domain/jobs/options/finishings.ts";

@@ -30,7 +30,7 @@ import { changeAmelie, print, release, sendJob, settle, tryRelease } from "./cou
 import { readWithPeople } from "./peopled-sites.ts";
 
 const lastDay = "2026-01-06";
-const stopped = refuse("budget-stopped", { name: "Lettres", lastDay });
+const stopped = refuse("budget-stopped", { name: "Lettres", term: "lastDay", on: lastDay });
 
 function createEndedBudget(): World {
   const world = createBudgetSchool();
@@ -70,7 +70,7 @@ test("copies are the budget's if they were made in time, however late they are b
   world.must(makeCopies("late", 2));
   assert.deepEqual(balancesOf(world), [48_000, 9_000]);
   const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie }, world.reader);
-  assert.partialDeepStrictEqual(terms, { credit: 0, stopped });
+  assert.partialDeepStrictEqual(terms, { credit: 0, declined: { copy: stopped, "copy-color": stopped } });
   assert.equal(terms && findCopyObstacle({ ...terms, isCutOff: true }, []), "budget");
 });
 

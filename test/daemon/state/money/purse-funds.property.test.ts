@@ -12,12 +12,15 @@ import { listAffordableFunctions } from "#features/copiers/allowed-functions.ts"
 import type { Command } from "#state/commands.ts";
 import { defaultPrice } from "#state/decide/jobs/price-profiles.ts";
 import type { BudgetChange } from "#state/decide/limits/budgets.ts";
+import { budgetFields } from "#state/fields/limits.ts";
+import { checkPages } from "#state/money/purse-funds.ts";
 import { answerQuery } from "#state/queries.ts";
 import { Rehearsal } from "#state/release/release-explanation.ts";
 import { SamplePrints } from "#state/release/sample-prints.ts";
 import { SampleSite } from "#state/release/sample-site.ts";
 import { keys } from "#state/storage/keys.ts";
 import { fc } from "#test/runner/properties.ts";
+import { refusalSentence } from "#words/problems/refusal-sentence.ts";
 import { allocate, lastJobRow, letters, setBudget, setPayer, theatre } from "../limits/budget-fixtures.ts";
 import { changeAmelie, print, sendJob, settle, tryRelease } from "../limits/counted-jobs.ts";
 import { readWithPeople } from "../limits/peopled-sites.ts";
@@ -101,8 +104,10 @@ const ways: Readonly<Record<string, (world: World, purse: Purse, sides: number) 
   },
   "a session at a copier": (world, purse, sides) => {
     const slice = { copier: library, user: amelie, purse, amount: money(sides * side), made: money(0) };
+    const run = [{ color: false, size: "a4", count: sides - 1 }] as const;
+    const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie, run }, world.reader);
     const { reserved } = world.must({ name: "reserve-copies", by: byBox, ...slice });
-    return reserved === slice.amount || isWithoutLimit(world, purse);
+    return !terms?.declined?.copy && (reserved === slice.amount || isWithoutLimit(world, purse));
   },
   copies: (world, purse, sides) => bookAtCopier(world, purse, makeCopies("c1", sides)),
   scans: (world, purse, sides) => {
@@ -161,14 +166,21 @@ test("prints, copies, scans, orders, moved charges, allowances, screens and samp
     const spendable = answerQuery({ name: "purse", user: amelie, purse }, reader)?.spendable;
     const sides = Math.floor((spendable ?? 1_000 * side) / side);
     seen.add(`${purse} ${spendable === undefined ? "unlimited" : Math.min(sides, 1)}`);
+    const accepts = (count: number, impressions = count): boolean =>
+      !checkPages(reader, purse, { total: money(count * side), impressions, impressionsColor: 0 });
     for (const [way, pays] of Object.entries(ways)) {
-      if (sides > 0) assert.ok(pays(copyOf(world), purse, sides), `${way} of all that is shown as spendable`);
+      for (const count of new Set(sides > 0 ? [1, sides] : []))
+        assert.equal(
+          pays(copyOf(world), purse, count),
+          accepts(count, way === "scans" ? 0 : count),
+          `${way} of ${count} of the ${sides} sides that are shown as spendable`,
+        );
       if (spendable !== undefined) assert.ok(!pays(copyOf(world), purse, sides + 1), `${way} of a side more`);
     }
     const terms = answerQuery({ name: "copier-terms", copier: library, user: amelie }, reader);
     assert.equal(terms?.credit, spendable, "the copier's screen");
     const samples = new SamplePrints(new SampleSite(reader), reader.get(keys.user(amelie)) as User);
-    assert.equal(samples.findHindrance() === undefined, sides > 0, "the console's sample");
+    assert.equal(samples.findHindrance() === undefined, sides > 0 && accepts(1), "the console's sample");
     const whole =
       purse === "credit"
         ? answerQuery({ name: "user-credit", user: amelie }, reader)?.spendable
@@ -195,4 +207,18 @@ test("a copier opens colour, and a purse pays a colour copy or a moved colour pa
     assert.equal(moveCharge(copyOf(world), purse, 0, 1), pays, "a moved charge");
   };
   fc.assert(fc.property(purses, check), { numRuns: 100 });
+});
+
+test("each term by which a budget declines has a sentence of its own, which names the budget", () => {
+  const told = new Set<string>();
+  const check = (story: Story, count: number, impressionsColor: number): void => {
+    const pages = { total: money(count * side), impressions: count, impressionsColor };
+    const refusal = checkPages(createSite(story).reader, story.purse, pages);
+    if (!refusal) return;
+    told.add(String(refusal.with?.term));
+    assert.match(refusalSentence("en", refusal, "EUR"), /^[^{]*“Lettres”[^{]*\.$/);
+  };
+  fc.assert(fc.property(purses, fc.integer({ min: 1, max: 100 }), fc.nat(1), check), { numRuns: 200 });
+  const bounds = Object.entries(budgetFields).flatMap(([term, facts]) => ("bound" in facts ? [term] : []));
+  assert.deepEqual([...told].sort(), bounds.sort());
 });
