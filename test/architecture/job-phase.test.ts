@@ -5,8 +5,9 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+const ippWords = /"(pending-held|processing-stopped|job-incoming|job-queued|job-printing)"/;
 const rawReads: readonly RegExp[] = [
-  /"(pending-held|processing-stopped|job-incoming|job-queued|job-printing)"/,
+  /\bjob: (\w+),\s+state: \1\.state\b/,
   /\b(job|live|\w+Job)\??\.(reasons|leaving)\b/,
   /\b(job|live|\w+Job)\??\.state\b(?! [!=]== "(completed|aborted|canceled|[A-Z]\w+)")(?!")/,
   /\b(job|live|\w+Job)\??\.reservation [!=]== undefined/,
@@ -14,10 +15,14 @@ const rawReads: readonly RegExp[] = [
   /isHeld\(\w+\) (&&|\|\|) \w+\.order\b/,
 ];
 
-const readsRawState = (code: string): boolean => rawReads.some((pattern) => pattern.test(code));
+/** IPP's states are the vocabulary of the IPP server, which has them from `shownStateOf`, and not from the record. */
+const isIppServer = (path: string): boolean => path.startsWith("daemon/ipp/");
 
-/** IPP's states are the vocabulary of the IPP server, and of a printer's own jobs. */
-const speaksIpp = /^daemon\/(ipp|ipp-protocol|printing\/printers|domain\/printers)\//;
+const readsRawState = (code: string, path = ""): boolean =>
+  rawReads.some((pattern) => pattern.test(code)) || (!isIppServer(path) && ippWords.test(code));
+
+/** Here a job is a printer's own. */
+const hasPrintersJobs = /^daemon\/(ipp-protocol|printing\/printers|domain\/printers)\//;
 
 const allowed: Readonly<Record<string, readonly string[]>> = {
   "says what the phase is": ["daemon/domain/jobs/job-phase.ts"],
@@ -33,10 +38,6 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     "daemon/state/decide/jobs/jobs.ts",
     "daemon/state/decide/jobs/senders.ts",
   ],
-  "hands the state to a client": [
-    "daemon/features/jobs/job-view.ts",
-    "daemon/features/jobs/listeners/ipp-print-adapter.ts",
-  ],
   "checks that state and reservation agree": ["daemon/state/invariants.ts"],
 };
 
@@ -45,7 +46,9 @@ test("only the files that write or translate a job's state and marks read them",
   const readers = globSync(["daemon/**/*.ts", "webui/{admin,portal,kiosk,shared}/**/*.{ts,tsx}"], {
     cwd: root,
   })
-    .filter((path) => !speaksIpp.test(path) && readsRawState(readFileSync(join(root, path), "utf8")))
+    .filter(
+      (path) => !hasPrintersJobs.test(path) && readsRawState(readFileSync(join(root, path), "utf8"), path),
+    )
     .sort();
   assert.deepEqual(readers, Object.values(allowed).flat().sort());
 });
@@ -57,6 +60,7 @@ test("a raw read is recognised, and a question to the phase is not", () => {
     "job.reasons.includes(reason)",
     "live?.reservation !== undefined",
     "const { leaving } = job;",
+    "{ job: outcome, state: outcome.state }",
     "({ state }: Job) => state",
     "isHeld(job) && job.order === undefined",
   ])

@@ -68,9 +68,23 @@ const phaseByState: Readonly<Record<JobState, JobPhase>> = {
   canceled: "canceled",
 };
 
-interface JobMarks {
+export const stateByPhase: Readonly<Record<JobPhase, JobState>> = {
+  incoming: "pending-held",
+  unowned: "pending-held",
+  held: "pending-held",
+  ordered: "pending-held",
+  deleting: "pending-held",
+  queued: "processing",
+  printing: "processing",
+  stopped: "processing-stopped",
+  completed: "completed",
+  aborted: "aborted",
+  canceled: "canceled",
+};
+
+interface JobMarks<Reason = string> {
   readonly state: JobState;
-  readonly reasons: readonly string[];
+  readonly reasons: readonly Reason[];
   readonly sender: { readonly user?: string | undefined };
   readonly reservation?: string;
   readonly order?: string;
@@ -90,6 +104,12 @@ export function phaseOf(job: JobMarks, now?: number): JobPhase {
 }
 
 export const rulesOf = (job: JobMarks, now?: number): PhaseRules => phaseRules[phaseOf(job, now)];
+
+/** Returns the state and the reasons that IPP and the API show for a job. */
+export const shownStateOf = (job: JobMarks<JobReason>) => ({
+  state: stateByPhase[phaseOf(job)],
+  reasons: [...job.reasons],
+});
 
 /** Returns the phase of a job as the API shows it. A view without `order` shows an ordered job as held. */
 export const phaseOfView = (

@@ -17,7 +17,7 @@ import {
 } from "#domain/jobs/job.ts";
 import type { JobField } from "#domain/jobs/job-field.ts";
 import { isFirstPart, isLatePages, latePagesIdOf, sentPartOf } from "#domain/jobs/job-parts.ts";
-import { phaseOf } from "#domain/jobs/job-phase.ts";
+import { phaseOf, shownStateOf, stateByPhase } from "#domain/jobs/job-phase.ts";
 import { causesOfQuestion } from "#domain/jobs/job-question.ts";
 import { toRestView } from "#domain/jobs/job-rest.ts";
 import { countSides, tallyFirstSides } from "#domain/jobs/options/output-order.ts";
@@ -164,7 +164,7 @@ function describeDelay(
   const isStopped = delay?.state === "stopped" || condition.state === "stopped";
   return {
     sentence,
-    ...(isStopped ? { state: "processing-stopped" } : {}),
+    ...(isStopped ? { state: stateByPhase.stopped } : {}),
     ...(!isStopped || isPrinterWorking(delay?.reasons ?? []) ? { waitsForPrinter: true } : {}),
   };
 }
@@ -313,8 +313,7 @@ export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"
     queue: job.queue,
     ...defined({ queueTitle: core.accounting.query({ name: "queue", queue: job.queue })?.title }),
     title: isUnowned(job) ? "" : job.title,
-    state: job.state,
-    reasons: [...job.reasons],
+    ...shownStateOf(job),
     named: job.sender.named,
     strength: job.sender.strength,
     ...toStepsField(job.sender.steps),

@@ -3,6 +3,7 @@
 import { defined } from "#domain/defined.ts";
 import type { JobId, PrinterName } from "#domain/ids.ts";
 import { isHeld, type Job } from "#domain/jobs/job.ts";
+import { type JobPhase, phaseOf } from "#domain/jobs/job-phase.ts";
 import type { Purse } from "#domain/limits/purse.ts";
 import { finishAtOnce } from "#domain/long-work.ts";
 import type { User } from "#domain/people/user.ts";
@@ -210,6 +211,21 @@ function describeRefusal({ context, language }: Writer, title: string, refusal: 
   return say(language, "mail.print.refused", { title, sentence });
 }
 
+/** What the answer says of a job. A phase without a text is told its price, and where to print. */
+const textByPhase = {
+  incoming: undefined,
+  unowned: undefined,
+  held: undefined,
+  ordered: undefined,
+  deleting: undefined,
+  queued: "mail.print.printing",
+  printing: "mail.print.printing",
+  stopped: "mail.print.printing",
+  completed: "message.printed-at",
+  aborted: "mail.print.stopped",
+  canceled: "mail.print.stopped",
+} as const satisfies Record<JobPhase, string | undefined>;
+
 function describeJob(writer: Writer, title: string, id: JobId): string {
   const { context, language } = writer;
   const job = context.accounting.query({ name: "job", id });
@@ -220,13 +236,13 @@ function describeJob(writer: Writer, title: string, id: JobId): string {
   if (problem !== undefined) return describeRefusal(writer, title, refuse(problem, exceeds));
   if (!job || !facts) return say(language, "mail.print.uncounted", { title });
   const reserved = job.reservation && context.accounting.query({ name: "reservation", id: job.reservation });
-  if (!reserved && writer.user?.visit !== undefined)
-    return describeVisitorsJob(writer, writer.user, job, facts.pages.length);
-  if (!reserved) return describeWaitingJob(writer, title, job, facts.pages.length);
+  const key = textByPhase[phaseOf(job)];
+  if (key !== "mail.print.printing" || !reserved)
+    return describeWaitingJob(writer, title, job, facts.pages.length);
   const { total: price, offered: offer, purse } = reserved.quote;
   const printer = printerDisplayName(context, reserved.printer);
   return join([
-    say(language, "mail.print.printing", {
+    say(language, key, {
       title,
       printer,
       price: formatPrice(language, price, context.currency),
@@ -242,9 +258,13 @@ function describeEndedJob(writer: Writer, title: string, ended: EndedJob): strin
   if (n === 0 && ended.review) return say(language, "message.unconfirmed", { title });
   if (state !== "completed" && n === 0) return say(language, "mail.print.not-printed", { title });
   const printer = job.printer === undefined ? job.queue : printerDisplayName(context, job.printer);
-  const key = state === "completed" ? "message.printed-at" : "mail.print.stopped";
   return join([
-    say(language, key, { title, printer, n, amount: formatPrice(language, charged, context.currency) }),
+    say(language, textByPhase[state], {
+      title,
+      printer,
+      n,
+      amount: formatPrice(language, charged, context.currency),
+    }),
     offered && offered.pages > 0 && say(language, "message.offered", { n: offered.pages }),
     ...describePayer(writer, {}, purse),
   ]);
@@ -253,6 +273,7 @@ function describeEndedJob(writer: Writer, title: string, ended: EndedJob): strin
 /** Says what a job costs at its best printer and who pays, or why it would be refused, with the ways out. */
 function describeWaitingJob(writer: Writer, title: string, job: Job, n: number): string {
   const { context, language } = writer;
+  if (writer.user?.visit !== undefined) return describeVisitorsJob(writer, writer.user, job, n);
   const [place, ...others] = printersForJob(context, job, language, context.printers.conditions());
   if (!place)
     return join([say(language, "mail.print.taken", { title }), say(language, "portal.printers.none")]);

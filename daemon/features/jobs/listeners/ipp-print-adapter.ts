@@ -6,7 +6,7 @@ import type { JobId, QueueName } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { isReleased, type Job, type Sender } from "#domain/jobs/job.ts";
 import { restIdOf } from "#domain/jobs/job-parts.ts";
-import type { JobReason } from "#domain/jobs/job-phase.ts";
+import { type JobReason, shownStateOf } from "#domain/jobs/job-phase.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isUserActive, type User } from "#domain/people/user.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "#domain/refusal.ts";
@@ -139,9 +139,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   const toJobView = (job: Job): JobView => {
     const running = isReleased(job) ? releases.running(job.id) : undefined;
     const isWaiting = running !== undefined && progressOf(running).state === "waiting";
-    return isWaiting
-      ? { job, state: "pending", reasons: ["none"] }
-      : { job, state: job.state, reasons: job.reasons };
+    return isWaiting ? { job, state: "pending", reasons: ["none"] } : { job, ...shownStateOf(job) };
   };
 
   const change: PrintService["change"] = async (id, changes, by) => {

@@ -147,25 +147,25 @@ export class QueueEvents {
 
   #checkJob(number: number): void {
     const jobs = this.#jobs;
-    const job = jobs && this.#deps.service.find(number);
-    if (!jobs || !job) return;
+    const view = jobs && this.#deps.service.find(number);
+    if (!jobs || !view) return;
     const before = jobs.get(number);
-    const jobEvents = diffJobEvents(before, job);
-    if (isEnded(job.state)) jobs.delete(number);
-    else jobs.set(number, job);
-    const queue = this.#deps.service.query({ name: "queue", queue: job.job.queue });
+    const jobEvents = diffJobEvents(before, view);
+    if (isEnded(view.state)) jobs.delete(number);
+    else jobs.set(number, view);
+    const queue = this.#deps.service.query({ name: "queue", queue: view.job.queue });
     if (jobEvents.length === 0 || !queue) return;
     const printerState = computeQueueState(
       queue,
       this.#deps.service.conditions(queue),
-      job.state === "processing",
+      view.state === "processing",
     );
     this.#deps.onEvent({
       at: this.#deps.clock.now(),
       queue: queue.name,
       events: jobEvents,
       printerState,
-      job,
+      job: view,
     });
   }
 }

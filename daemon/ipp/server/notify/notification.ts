@@ -67,18 +67,20 @@ export function buildNotificationGroup(
 }
 
 function jobAttributes(
-  { job }: QueueEvent,
+  { job: view }: QueueEvent,
   queue: Queue,
   userAgent: string | undefined,
   mayAccess: boolean,
 ): readonly (Attribute | undefined)[] {
-  if (job === undefined) return [];
-  const { state, reasons } = stateForClient(job, queue, userAgent);
+  if (view === undefined) return [];
+  const { state, reasons } = stateForClient(view, queue, userAgent);
   return [
-    integer("notify-job-id", job.job.number),
-    integer("job-id", job.job.number),
+    integer("notify-job-id", view.job.number),
+    integer("job-id", view.job.number),
     enumeration("job-state", jobStates[state]),
     setOf("job-state-reasons", tags.keyword, mayAccess ? reasons : ["none"]),
-    mayAccess && isEnded(job.state) ? integer("job-impressions-completed", job.impressions ?? 0) : undefined,
+    mayAccess && isEnded(view.state)
+      ? integer("job-impressions-completed", view.impressions ?? 0)
+      : undefined,
   ];
 }

@@ -162,17 +162,17 @@ export class Subscriptions {
 
   /** Queues the event for every subscriber to its job, and for those to its queue who may access the job. */
   publish(queueEvent: QueueEvent): void {
-    const { queue, job, events } = queueEvent;
+    const { queue, job: view, events } = queueEvent;
     this.#removeExpired();
     for (const subscription of this.#subscriptions.values()) {
       if (
         subscription.queue !== queue ||
-        (subscription.job !== undefined && subscription.job !== job?.job.number)
+        (subscription.job !== undefined && subscription.job !== view?.job.number)
       )
         continue;
       // A subscriber to one job learns of its end even after losing access to it, but then without details.
       const isToQueue = subscription.job === undefined;
-      if (job && isToQueue && !mayCallerAccessJob(subscription.by, job.job, this.#service)) continue;
+      if (view && isToQueue && !mayCallerAccessJob(subscription.by, view.job, this.#service)) continue;
       const event = events.find((each) => subscription.events.includes(each));
       if (event !== undefined)
         subscription.notices.push({
@@ -182,7 +182,7 @@ export class Subscriptions {
           until: this.#deadlineAfter(eventLifeSeconds),
         });
       if (subscription.notices.length > maxNotifications) subscription.notices.shift();
-      const isLast = subscription.job !== undefined && job !== undefined && isEnded(job.state);
+      const isLast = subscription.job !== undefined && view !== undefined && isEnded(view.state);
       if (isLast) subscription.endsAt = this.#deadlineAfter(eventLifeSeconds);
       if (isLast || (event !== undefined && subscription.sequence % sequenceReserve === 0)) this.#save();
     }

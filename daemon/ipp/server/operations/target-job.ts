@@ -1,5 +1,6 @@
 // Finds the job that a request refers to, and checks whether the caller may change it.
 import type { Job } from "#domain/jobs/job.ts";
+import { shownStateOf } from "#domain/jobs/job-phase.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 import { isRefusal, type Refusal } from "#domain/refusal.ts";
 import { group } from "#ipp-protocol/build.ts";
@@ -67,11 +68,7 @@ export function buildJobResponse(
   ignored: readonly Attribute[] = [],
 ): IppResponse {
   if (isRefusal(outcome)) return refusalResponse(outcome, context.currency);
-  const view = context.service.find(outcome.number) ?? {
-    job: outcome,
-    state: outcome.state,
-    reasons: outcome.reasons,
-  };
+  const view = context.service.find(outcome.number) ?? { job: outcome, ...shownStateOf(outcome) };
   const job = buildShortJobGroup(call, view, jobStateForCall(call, view, findJobQueue(view, context)));
   if (ignored.length === 0) return okResponse(job);
   return {
