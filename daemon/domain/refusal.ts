@@ -96,11 +96,15 @@ export const lacksApproval = (refusal: Refusal): refusal is ApprovalRefusal =>
 export const afterRequest = (refusal: Refusal): Refusal =>
   refusal.refused === "rule-approval-needed" ? { ...refusal, refused: "rule-approval-awaited" } : refusal;
 
+/** The codes that have the facts of a `Shortfall`. */
+type ShortfallCode = {
+  [Code in RefusalCode]: "toRecall" extends keyof RefusalFacts[Code] ? Code : never;
+}[RefusalCode];
+const shortfalls: Record<ShortfallCode, true> = { "account-limit-reached": true, "budget-reached": true };
+
 /** Whether the purse that pays, a user's credit or a budget, has too little. */
-export const lacksMoney = (
-  outcome: unknown,
-): outcome is RefusalWith<"account-limit-reached" | "budget-reached"> =>
-  isRefusedAs(outcome, "account-limit-reached", "budget-reached");
+export const lacksMoney = (outcome: unknown): outcome is RefusalWith<ShortfallCode> =>
+  isRefusal(outcome) && outcome.refused in shortfalls;
 
 /** Whether a command was refused only because the store would not take its transaction. */
 export const isStoreLimitRefusal = ({ refused }: Refusal): boolean => refused === "too-large-to-store";

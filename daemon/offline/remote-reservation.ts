@@ -62,8 +62,7 @@ function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt
  * Says whether a job was refused for lack of credit or quota. The missing amount might only be set aside for
  * another box.
  */
-const lacksCredit = (refusal: Refusal) =>
-  isRefusedAs(refusal, "account-limit-reached", "budget-reached", "quota-reached");
+const lacksCredit = (refusal: Refusal) => lacksMoney(refusal) || isRefusedAs(refusal, "quota-reached");
 
 /**
  * Returns the account, if any, that can pay for this print only after this box gives back the credit set

@@ -1,6 +1,7 @@
 // What follows a refused release: a request for approval, and a line in the owner's history.
 import type { Accounting } from "#accounting.ts";
-import { afterRequest, type Refusal, type RefusalCode } from "#domain/refusal.ts";
+import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
+import { afterRequest, type Refusal } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { type ApprovalRequest, requestApproval } from "./approval-request.ts";
@@ -11,20 +12,6 @@ interface RefusalDeps {
   readonly log: Log;
 }
 
-/**
- * Refusals that are not recorded in the user's history, because the user can resolve them by refreshing or by
- * typing a PIN or password, or because the job itself shows them.
- */
-const transientRefusals: ReadonlySet<RefusalCode> = new Set([
-  "document-lost",
-  "job-not-found",
-  "job-not-possible",
-  "job-password-wait",
-  "price-changed",
-  "rest-page-needed",
-  "strength-too-low",
-  "upgrade-under-way",
-]);
 /**
  * The longest time that the response to a refused release waits for the refusal to be written to the user's
  * history.
@@ -82,7 +69,7 @@ async function recordRefusal(
   const { accounting, clock, log } = deps;
   // A job that nobody stands at is left waiting by a price that a cut has raised, so its owner must learn why.
   const waitsForYes = by.kind === "box" && refusal.with?.cutOff !== undefined;
-  if (transientRefusals.has(refusal.refused) && !waitsForYes) return;
+  if (reasonOfRefusal(refusal.refused).isTransient && !waitsForYes) return;
   const recorded = accounting
     .execute({ name: "record-refusal", job, printer, refusal, by })
     .catch((error: unknown) =>

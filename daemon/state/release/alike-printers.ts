@@ -3,6 +3,7 @@
 
 import type { PrinterName } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
+import { reasonOfRefusal } from "#domain/jobs/release-refusals.ts";
 import {
   type GroupRights,
   hasTick,
@@ -12,7 +13,7 @@ import {
 } from "#domain/limits/access-right.ts";
 import type { Rule } from "#domain/limits/print-rule.ts";
 import { displayName, type Printer } from "#domain/printers/printing.ts";
-import type { Refusal, RefusalCode } from "#domain/refusal.ts";
+import type { Refusal } from "#domain/refusal.ts";
 import { foldForSearch } from "#domain/search-text.ts";
 import { pickDeciding } from "../fields/deciding-fields.ts";
 import { readRightsOf } from "../limits/rights.ts";
@@ -137,18 +138,10 @@ export function findStandIns(
   });
 }
 
-/** The refusals whose `name` is a printer's, each with the function that gives that name. */
-const printerNaming: Partial<Record<RefusalCode, (printer: Printer) => string>> = {
-  "printer-not-compatible": ({ name }) => name,
-  "document-format-not-supported": ({ name }) => name,
-  "printer-not-cleared": displayName,
-  "printer-closed": displayName,
-  "right-missing": displayName,
-};
-
 /** Adapts a refusal that was decided at a stand-in printer, so that it names the printer `name` instead. */
 export function renameRefusal(state: StateReader, refusal: Refusal, name: PrinterName): Refusal {
-  const nameOf = printerNaming[refusal.refused];
-  const printer = nameOf && state.get(keys.printer(name));
-  return printer ? { ...refusal, with: { ...refusal.with, name: nameOf(printer) } } : refusal;
+  const { names = "other" } = reasonOfRefusal(refusal.refused);
+  const printer = names !== "other" && state.get(keys.printer(name));
+  if (!printer) return refusal;
+  return { ...refusal, with: { ...refusal.with, name: names === "printer" ? name : displayName(printer) } };
 }

@@ -9,8 +9,12 @@ import { dayMs } from "#domain/time-units.ts";
 import { computeSlice } from "#features/copiers/slice-keeper.ts";
 import type { Command } from "#state/commands.ts";
 import { computeCopierTerms } from "#state/queries/printers/copiers.ts";
+import { SamplePrints } from "#state/release/sample-prints.ts";
+import { SampleSite } from "#state/release/sample-site.ts";
+import { keys } from "#state/storage/keys.ts";
 import { balancesOf, createBudgetSchool } from "../limits/budget-fixtures.ts";
 import { person, sendJob, setQuota, tryRelease } from "../limits/counted-jobs.ts";
+import { readWithPeople } from "../limits/peopled-sites.ts";
 import { amelie, byBox, createSchool, operator } from "../school.ts";
 import { box, type World } from "../world.ts";
 import { addCopier, library, makeCopies } from "./copier-fixtures.ts";
@@ -49,6 +53,16 @@ test("while copies come out, a print can spend only the money that the session h
   assert.deepEqual(tryRelease(world, sendJob(world, 9)), refusal);
   assert.ok(!isRefusal(tryRelease(world, sendJob(world, 8))));
   assert.equal(creditAt(world, library), 6_000);
+});
+
+test("the console does not count a person as blocked whose running copies have reserved all their credit", () => {
+  const world = signIn(1_000);
+  reserveCopies(world, 10_000, 1_000);
+  assert.partialDeepStrictEqual(tryRelease(world, sendJob(world, 1)), { refused: "credit-at-copier" });
+  const reader = readWithPeople(world);
+  const user = reader.get(keys.user(amelie));
+  assert.ok(user);
+  assert.equal(new SamplePrints(new SampleSite(reader), user).findHindrance(), undefined);
 });
 
 test("a print cannot take the offered pages on which running copies count", () => {
