@@ -80,6 +80,7 @@ export const leaseFields = {
     },
   },
   earlierPrices: {
+    keepsEmpty: true,
     key: { audit: "day" },
     identify: ({ until }) => [until, until],
     each: { label: "lease.earlier", fields: { ...prices, until: "internal" } },

@@ -21,12 +21,15 @@ import {
 import { money } from "#domain/money/money.ts";
 import type { Payment } from "#domain/money/payment.ts";
 import type { RefundRequest } from "#domain/money/refund-request.ts";
+import type { PersonFieldName } from "#domain/people/person-fields.ts";
 import { maxExportedRows } from "#domain/people/personal-data-retention.ts";
 import type { User, UserCard } from "#domain/people/user.ts";
 import type { Message } from "#domain/reports/user-notification.ts";
 import type { Scan, ScannerSignIn } from "#features/scans/index.ts";
 import { writeLongJson } from "#runtime/formats/long-json.ts";
 import { escapeHtmlFully } from "#runtime/mail/html.ts";
+import { listFieldsWith } from "#state/fields/field-facts.ts";
+import { userFields } from "#state/fields/people.ts";
 import type { PayingFacts } from "#state/queries/limits/paying-facts.ts";
 import type { QueueToken } from "#state/storage/keys.ts";
 import { nameActor } from "#words/actors.ts";
@@ -77,14 +80,11 @@ type Cells = readonly (string | number | undefined)[];
 /** Pieces of HTML. */
 type Section = Iterable<string>;
 
-/** Fields left out of the export: secrets and their hashes are of use only to the box. */
+/** Fields left out of the export, in a record of any kind: secrets and their hashes are of use only to the box. */
 const secretFields: ReadonlySet<string> = new Set([
-  "password",
+  ...listFieldsWith(userFields, "isSecret"),
+  // Those of the records that have no table of fields.
   "link",
-  "pin",
-  "code",
-  "cards",
-  "listKeys",
   "hash",
   "secret",
   "publicKey",
@@ -118,39 +118,53 @@ export function* withoutTitles({ rows, waiting, scans, ...rest }: PersonData): L
 export function* renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): Generator<string> {
   const { language, now } = settings;
   const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
+  const { taughtNames = [], passkeys, scans } = data;
   const date = (at: number | undefined): string =>
     at === undefined ? "" : formatDate(language, at, settings.zone);
   const title = say(language, "privacy.file", { name: user.name || user.login });
-  const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
-    names.map((name) => say(language, `privacy.file.${name}`));
   const sections = [
     renderTable(settings, say(language, "privacy.file.profile"), [], labelProfile(language, user)),
     renderTable(
       settings,
       say(language, "privacy.file.cards"),
-      head("date", "what"),
+      ["date", "what"],
       cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
     ),
     renderTable(
       settings,
       say(language, "privacy.file.devices"),
-      head("date", "what"),
+      ["date", "what"],
       devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
     ),
     renderTable(
       settings,
       say(language, "privacy.file.browsers"),
-      head("date", "what"),
+      ["date", "what"],
       browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
     ),
-    taughtNameTable(data, settings, date),
-    passkeyTable(data, settings, date),
-    cloudTable(clouds, settings, date),
+    renderTable(
+      settings,
+      say(language, "sender.names"),
+      [],
+      taughtNames.map(({ at, named, address }) => [date(at), named, address]),
+    ),
+    renderTable(
+      settings,
+      say(language, "factor.passkeys"),
+      ["date", "what"],
+      passkeys.map(({ addedAt, name, host }) => [date(addedAt), `${name} (${host})`]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.clouds"),
+      ["date", "what"],
+      clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]),
+    ),
     renderTable(settings, say(language, "privacy.file.pushed"), [], data.pushed),
     renderTable(
       settings,
       say(language, "privacy.file.messages"),
-      head("date", "what"),
+      ["date", "what"],
       messages.map((message) => [
         date(message.at),
         messageSentence(language, message, settings.currency, message.title ?? ""),
@@ -159,15 +173,20 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
     renderTable(
       settings,
       say(language, "privacy.file.waiting"),
-      head("date", "title"),
+      ["date", "title"],
       waiting.values().map((job) => [date(job.createdAt), job.title]),
     ),
-    scanTable(data, settings, date),
+    renderTable(
+      settings,
+      say(language, "privacy.file.scans"),
+      ["date", "title", "printer", "pages"],
+      scans.map(({ at, name, arrived, scanner, pages }) => [date(at), arrived?.name ?? name, scanner, pages]),
+    ),
     scanCloudTable(data, settings),
     renderTable(
       settings,
       say(language, "admin.page.refunds"),
-      head("date", "what"),
+      ["date", "what"],
       refunds.map(({ at, reason, decision }) => [
         date(at),
         [reason, decision?.reason].filter(Boolean).join(" · "),
@@ -176,7 +195,7 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
     renderTable(
       settings,
       say(language, "admin.page.payments"),
-      head("date", "what"),
+      ["date", "what"],
       payments.map(({ at, amount, state }) => [
         date(at),
         `${formatMoney(language, amount, settings.currency)} · ${say(language, `pay.state.${state}`)}`,
@@ -198,58 +217,12 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
   yield "</script></html>\n";
 }
 
-const scanTable = (
-  { scans }: PersonData,
-  settings: PersonalDataSettings,
-  date: (at: number) => string,
-): Section => {
-  const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
-    say(settings.language, `privacy.file.${name}`),
-  );
-  const rows = scans.map(({ at, name, arrived, scanner, pages }) => [
-    date(at),
-    arrived?.name ?? name,
-    scanner,
-    pages,
-  ]);
-  return renderTable(settings, say(settings.language, "privacy.file.scans"), heads, rows);
-};
-
 function scanCloudTable({ scanPreferences }: PersonData, settings: PersonalDataSettings): Section {
   const cloud = scanPreferences?.cloud;
   if (!cloud) return [];
   const cells = cloud.kind === "webdav" ? [cloud.url, cloud.login] : ["Nextcloud", cloud.path];
   return renderTable(settings, say(settings.language, "portal.scanning.cloud"), [], [cells]);
 }
-
-function taughtNameTable(
-  { taughtNames = [] }: PersonData,
-  settings: PersonalDataSettings,
-  date: (at: number) => string,
-): Section {
-  const rows = taughtNames.map(({ at, named, address }) => [date(at), named, address]);
-  return renderTable(settings, say(settings.language, "sender.names"), [], rows);
-}
-
-const passkeyTable = (
-  { passkeys }: PersonData,
-  settings: PersonalDataSettings,
-  date: (at: number) => string,
-): Section => {
-  const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
-  const rows = passkeys.map(({ addedAt, name, host }) => [date(addedAt), `${name} (${host})`]);
-  return renderTable(settings, say(settings.language, "factor.passkeys"), heads, rows);
-};
-
-const cloudTable = (
-  clouds: PersonData["clouds"],
-  settings: PersonalDataSettings,
-  date: (at: number) => string,
-): Section => {
-  const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
-  const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
-  return renderTable(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
-};
 
 function payingTables(
   { payer, joined, left, headed, approvals }: PayingFacts,
@@ -274,7 +247,7 @@ function payingTables(
     renderTable(
       settings,
       say(language, "privacy.file.approvals"),
-      (["date", "what", "state", "pages", "amount"] as const).map((name) => say(language, headKeys[name])),
+      ["date", "what", "state", "pages", "amount"],
       approvals.map(({ at, role, state, impressions, price }) => [
         date(at),
         say(language, `privacy.file.approval.${role}`),
@@ -286,9 +259,25 @@ function payingTables(
   ];
 }
 
+/** Whether a field heads the page. The table of stored fields, at its end, has them all. */
+const isLabelled: Readonly<Record<"name" | "login" | PersonFieldName, boolean>> = {
+  name: true,
+  login: true,
+  email: true,
+  department: true,
+  groups: true,
+  activities: true,
+  site: true,
+  comment: true,
+  homeFolder: false,
+  windowsNames: false,
+  asksActivity: false,
+};
+
 /** Lists who the person is, under the labels that the console uses. */
 const labelProfile = (language: Language, user: User): Cells[] =>
-  (["name", "login", "email", "department", "groups", "activities", "site", "comment"] as const)
+  (Object.keys(isLabelled) as (keyof typeof isLabelled)[])
+    .filter((field) => isLabelled[field])
     .map((field) => [say(language, `import.field.${field}`), [user[field]].flat().join(", ")])
     .filter(([, value]) => value !== "");
 
@@ -319,8 +308,6 @@ function ledgerTables(
   date: (at: number) => string,
 ): Section[] {
   const { language, currency } = settings;
-  const heads = (...names: readonly (keyof typeof headKeys)[]): string[] =>
-    names.map((name) => say(language, headKeys[name]));
   const amountOf = (amount: number): string => formatMoney(language, money(amount), currency);
   const costOf = ({ charged, purse }: JobRow): string =>
     purse ? `${amountOf(charged)} (${purseLabel(language, purse)})` : amountOf(charged);
@@ -364,41 +351,41 @@ function ledgerTables(
     renderTable(
       settings,
       say(language, "privacy.file.jobs"),
-      heads("date", "state", "title", "printer", "pages", "amount"),
+      ["date", "state", "title", "printer", "pages", "amount"],
       jobs,
     ),
     renderTable(
       settings,
       say(language, "privacy.file.money"),
-      heads("date", "what", "reason", "by", "amount", "balance"),
+      ["date", "what", "reason", "by", "amount", "balance"],
       moneyRows,
     ),
-    renderTable(settings, say(language, "privacy.file.acts"), heads("date", "what"), auditRows),
+    renderTable(settings, say(language, "privacy.file.acts"), ["date", "what"], auditRows),
   ];
 }
 
-const headKeys = {
-  date: "privacy.file.date",
-  state: "privacy.file.state",
-  title: "privacy.file.title",
-  printer: "privacy.file.printer",
-  pages: "privacy.file.pages",
-  amount: "privacy.file.amount",
-  balance: "privacy.file.balance",
-  reason: "privacy.file.reason",
-  what: "privacy.file.what",
-  by: "privacy.file.by",
-} as const;
+type Head =
+  | "date"
+  | "state"
+  | "title"
+  | "printer"
+  | "pages"
+  | "amount"
+  | "balance"
+  | "reason"
+  | "what"
+  | "by";
 
 function* renderTable(
   { language }: PersonalDataSettings,
   title: string,
-  heads: readonly string[],
+  heads: readonly Head[],
   rows: Iterable<Cells>,
 ): Section {
   const cells = (row: Cells, tag: "td" | "th"): string =>
     row.map((cell = "") => `<${tag}>${escapeHtmlFully(String(cell))}</${tag}>`).join("");
-  const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
+  const labels = heads.map((name) => say(language, `privacy.file.${name}`));
+  const head = heads.length === 0 ? "" : `<thead><tr>${cells(labels, "th")}</tr></thead>`;
   yield `<h2>${escapeHtmlFully(title)}</h2>\n`;
   let isEmpty = true;
   for (const row of rows) {

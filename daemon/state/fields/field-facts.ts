@@ -6,6 +6,9 @@ export type AnyTable = Readonly<Record<string, "internal" | (object & FieldFacts
 export const hasFact = (table: AnyTable, field: string, fact: keyof FieldFacts): boolean =>
   typeof table[field] === "object" && table[field][fact] === true;
 
+export const listFieldsWith = <Table extends AnyTable>(table: Table, fact: keyof FieldFacts) =>
+  Object.keys(table).filter((field) => hasFact(table, field, fact)) as (keyof Table & string)[];
+
 /** Whether a change names a field that the previous release lacks, and so must wait until every box is updated. */
 export const namesNewField = (table: AnyTable, change: object): boolean =>
   Object.keys(change).some((field) => hasFact(table, field, "isNew"));

@@ -69,6 +69,10 @@ export interface FieldFacts {
   readonly isNew?: true;
   /** The field only holds something back, from above or from below. A switch that forbids is an upper bound. */
   readonly bound?: "upper" | "lower";
+  /** Of a user: the export of their personal data leaves it out. */
+  readonly isSecret?: true;
+  /** Of a copier: it says which machine is counted, or how, so a change voids the copier's test. */
+  readonly voidsTrial?: boolean;
 }
 
 /** `internal` is a field that no operator edits: the record's name, its version, what a box measures. */

@@ -19,6 +19,8 @@ import {
 /** Whatever could identify the user is `hidden`. */
 const personal = <const Label extends string>(label: Label) =>
   ({ decidesRelease: false, audit: "hidden", label }) as const;
+const secret = <const Label extends string>(label: Label) =>
+  ({ ...personal(label), isSecret: true }) as const;
 
 /** `indirectly` is also what holds for one person or for a while, such as an end date. Samples leave that out. */
 export const userFields = {
@@ -56,10 +58,10 @@ export const userFields = {
   name: { decidesRelease: false, keepsEmpty: true, audit: "hidden", label: "audit.field.name" },
   email: personal("audit.field.email"),
   ...mapFields(freeTextFields, (name) => personal(`admin.account.${name}`)),
-  password: personal("audit.field.password"),
-  pin: personal("audit.field.pin"),
-  cards: { decidesRelease: false, keepsEmpty: true, audit: "hidden", label: "person.cards" },
-  code: personal("person.secret.code"),
+  password: secret("audit.field.password"),
+  pin: secret("audit.field.pin"),
+  cards: { ...secret("person.cards"), keepsEmpty: true },
+  code: secret("person.secret.code"),
   id: indirect,
   realm: inert,
   enteredEmail: inert,
@@ -73,7 +75,7 @@ export const userFields = {
   visitOffered: indirect,
   visitPrinter: inert,
   visitSite: inert,
-  listKeys: inert,
+  listKeys: { ...inert, isSecret: true },
   former: inert,
   loginSince: inert,
   pastLogins: inert,

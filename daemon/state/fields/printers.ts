@@ -118,18 +118,24 @@ export const queueFields = {
 
 export const copierFields = {
   name: "internal",
-  title,
-  address: { audit: "name", label: "admin.copier.address" },
-  terminal: { audit: "name", label: "admin.copier.terminal" },
-  printer: { audit: "printer", label: "admin.copier.machine" },
-  interface: { audit: "word", words: "admin.copier.interface", label: "admin.copier.interface" },
-  profile: { audit: "name", label: "admin.copier.profile" },
-  module: { audit: "name", label: "admin.copier.module" },
-  price: { audit: "price", label: "audit.field.price" },
-  box: { audit: "box", label: "admin.copier.box" },
-  ignoreScans: { audit: "switch", label: "admin.copier.ignore-scans" },
-  sitePaysRunOn: { audit: "switch", label: "admin.copier.site-pays-run-on" },
+  title: { voidsTrial: false, ...title },
+  address: { voidsTrial: true, audit: "name", label: "admin.copier.address" },
+  terminal: { voidsTrial: false, audit: "name", label: "admin.copier.terminal" },
+  printer: { voidsTrial: false, audit: "printer", label: "admin.copier.machine" },
+  interface: {
+    voidsTrial: true,
+    audit: "word",
+    words: "admin.copier.interface",
+    label: "admin.copier.interface",
+  },
+  profile: { voidsTrial: true, audit: "name", label: "admin.copier.profile" },
+  module: { voidsTrial: true, audit: "name", label: "admin.copier.module" },
+  price: { voidsTrial: false, audit: "price", label: "audit.field.price" },
+  box: { voidsTrial: false, audit: "box", label: "admin.copier.box" },
+  ignoreScans: { voidsTrial: true, audit: "switch", label: "admin.copier.ignore-scans" },
+  sitePaysRunOn: { voidsTrial: false, audit: "switch", label: "admin.copier.site-pays-run-on" },
   panel: {
+    voidsTrial: false,
     label: "panel.title",
     fields: {
       make: { audit: "word", words: "panel.make", label: "panel.make" },
@@ -142,7 +148,7 @@ export const copierFields = {
   trial: "internal",
   found: "internal",
   version: "internal",
-} as const satisfies FieldTable<Copier>;
+} as const satisfies FieldTable<Copier> & Record<keyof Copier, "internal" | { voidsTrial: boolean }>;
 
 export const terminalFields = {
   name: "internal",

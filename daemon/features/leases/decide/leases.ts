@@ -20,7 +20,7 @@ import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
 import { findLeasedDevice } from "../queries/leased-device.ts";
-import { leaseKey } from "../records.ts";
+import { leaseFields, leaseKey } from "../records.ts";
 import {
   addInvoice,
   billsClicks,
@@ -97,22 +97,11 @@ function setLease(command: Command<"set-lease">, view: View): Done | Refusal {
   // A lease outlives its device, because the last invoice comes after the device has left.
   if (!before && !findLeasedDevice(view, device)) return notFound("printer", device);
   if (isStale(command, before)) return versionConflict(command, "lease", device);
-  const {
-    pool = [],
-    blackMinimum,
-    colorMinimum,
-    readingDays,
-    trueUpMonths,
-    ...merged
-  } = { ...newLease, ...before, ...terms };
-  const optional = withoutEmpty<Partial<Lease>>({
-    pool,
-    blackMinimum,
-    colorMinimum,
-    readingDays,
-    trueUpMonths,
-  });
-  const wrongPool = checkPool(view, pool, before);
+  const given = { ...newLease, ...before, ...terms };
+  // A term that every lease has is stored even if it is empty.
+  const required = Object.fromEntries(Object.entries(given).filter(([term]) => term in newLease));
+  const merged = { ...required, ...withoutEmpty<typeof given>(given, leaseFields) };
+  const wrongPool = checkPool(view, merged.pool ?? [], before);
   if (wrongPool) return wrongPool;
   const { starts, ends, includedPeriod = merged.rentPeriod } = merged;
   if (!starts || !ends) return badInput(starts ? "ends" : "starts", "missing");
@@ -125,7 +114,6 @@ function setLease(command: Command<"set-lease">, view: View): Done | Refusal {
     return badInput("revision", "revision-outside");
   const lease: Lease = {
     ...merged,
-    ...optional,
     printer: device,
     starts,
     ends,

@@ -7,6 +7,8 @@ import type { PanelSetup } from "#domain/printers/copier-panel.ts";
 import { copierMeterName } from "#domain/printers/meter-reading.ts";
 import { badInput, notFound, type Refusal, refuse } from "#domain/refusal.ts";
 import { withoutEmpty } from "#state/fields/empty-fields.ts";
+import { listFieldsWith } from "#state/fields/field-facts.ts";
+import { copierFields } from "#state/fields/printers.ts";
 import { keys } from "#state/storage/keys.ts";
 import type { SeenVersion } from "#state/storage/seen-version.ts";
 import type { View } from "#state/storage/transaction-view.ts";
@@ -86,8 +88,7 @@ function setCopier(command: Command<"set-copier">, view: View): Copier | Refusal
   if (terminal !== undefined && !view.get(keys.terminal(terminal))) return notFound("terminal", terminal);
   if (printer !== undefined && !view.get(keys.printer(printer))) return notFound("printer", printer);
   if (price !== undefined && !view.get(keys.price(price))) return notFound("price", price);
-  // Keep the results of the copier's setup test only if the machine and the way of counting are unchanged.
-  const isSame = (["address", "interface", "profile", "module", "ignoreScans"] as const).every(
+  const isSame = listFieldsWith(copierFields, "voidsTrial").every(
     (field) => before?.[field] === copier[field],
   );
   const movedAt = before && before.box !== copier.box ? view.at : undefined;
