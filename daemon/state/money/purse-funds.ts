@@ -56,8 +56,11 @@ export function readPurseOfAccount(view: DatedReader, id: AccountId): PurseFunds
   return budget && readBudget(view, budget);
 }
 
-function readCredit(view: DatedReader, id: UserId): PurseFunds | undefined {
-  const user = view.get(keys.user(id));
+export function readCredit(
+  view: DatedReader,
+  id: UserId,
+  user = view.get(keys.user(id)),
+): PurseFunds | undefined {
   const { account: current, plan } = computeCurrentCredit(view, id, view.today, user) ?? {};
   return current && { current, payable: current, isUnlimited: !user?.limited, plan };
 }

@@ -23,7 +23,7 @@ import type { StateReader } from "../storage/reader.ts";
 import { readTable } from "../storage/tables.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import type { IndexedPerson } from "./people-index.ts";
-import { findStoredUnit } from "./units.ts";
+import { findStoredUnit, indexGroups } from "./units.ts";
 
 /** People of one kind who also have the same units. */
 export interface Cohort<Kind> {
@@ -74,18 +74,22 @@ export class PersonKinds<Kind extends object> {
   readonly #site: SampleSite;
   readonly #summarize: (samples: SamplePrints) => Kind;
   readonly #rename: Rename<Kind>;
+  readonly #rightsBy: "rows" | "verdicts";
   readonly #replaceActivity: ReturnType<typeof createActivityReplacer>;
   readonly #kinds = new Map<string, Decided<Kind>>();
   readonly #byUnits = new Map<object, Kind>();
   readonly #apart: readonly ReadonlySet<string>[];
   /** The names that a rule, a price or a budget uses, and the groups with rights. */
-  readonly #named: Readonly<Record<"groups" | "departments" | "logins", ReadonlySet<string>>>;
+  readonly #named: Readonly<Record<"groups" | "departments" | "logins" | "rights", ReadonlySet<string>>>;
+  readonly #storedGroups: ReturnType<typeof indexGroups>;
   readonly #namedUnits = new Map<string, boolean>();
 
+  /** Rights may be compared by their `verdicts` if the summary names and counts no printer and no row. */
   constructor(
     site: SampleSite,
     summarize: (samples: SamplePrints) => Kind,
     rename: Rename<Kind> = (kind) => kind,
+    rightsBy: "rows" | "verdicts" = "rows",
   ) {
     const { state, rules } = site;
     const listRuled = (list: "groups" | "departments" | "logins") =>
@@ -97,10 +101,13 @@ export class PersonKinds<Kind extends object> {
     this.#site = site;
     this.#summarize = summarize;
     this.#rename = rename;
+    this.#rightsBy = rightsBy;
+    this.#storedGroups = indexGroups(state);
     this.#replaceActivity = createActivityReplacer(site);
     this.#apart = listsOfPeopleApart.map((list) => list(state));
     this.#named = {
-      groups: toFoldedSet([...listRuled("groups"), ...priced, ...paidFor, ...listGroupsWithRights(state)]),
+      groups: toFoldedSet([...listRuled("groups"), ...priced, ...paidFor]),
+      rights: toFoldedSet(listGroupsWithRights(state)),
       departments: toFoldedSet(listRuled("departments")),
       logins: toFoldedSet(listRuled("logins")),
     };
@@ -177,8 +184,11 @@ export class PersonKinds<Kind extends object> {
       optionalActivities,
       ...others
     } = pickDeciding.user(belonging);
+    const allGroups = groupsOf(state, belonging);
+    const withRights = allGroups.filter((group) => this.#named.rights.has(foldForSearch(group)));
     return JSON.stringify([
-      groupsOf(state, belonging).filter((group) => this.#isNamed("group", group)),
+      allGroups.filter((group) => this.#isNamed("group", group)),
+      this.#rightsBy === "rows" ? withRights : this.#site.dividePrinters(withRights).variant,
       department !== undefined && this.#isNamed("department", department) && department,
       activities.map((name) => this.#isNamed("activity", name) && name),
       activities.map((name) => optionalActivities?.includes(name) ?? false),
@@ -193,7 +203,8 @@ export class PersonKinds<Kind extends object> {
     const isNamed =
       this.#namedUnits.get(key) ??
       (this.#hasSetting(kind, name) ||
-        Object.keys(pickDeciding.unit(findStoredUnit(this.#site.state, kind, name))).length > 0);
+        Object.keys(pickDeciding.unit(findStoredUnit(this.#site.state, kind, name, this.#storedGroups)))
+          .length > 0);
     this.#namedUnits.set(key, isNamed);
     return isNamed;
   }

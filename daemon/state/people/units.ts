@@ -34,7 +34,7 @@ const listParents = deriveFrom(
 );
 
 /** Of the records that older boxes stored under two spellings, the one with more settings stands for the group. */
-const indexGroups = deriveFrom("/q/unit/", (_units, state) => {
+export const indexGroups = deriveFrom("/q/unit/", (_units, state) => {
   const weigh = ({ parents, department, manager, closed }: Unit): number =>
     [parents, parents, department, manager, !closed].filter(Boolean).length;
   const groups = listStoredUnits(state, "group").toSorted((a, b) => weigh(a) - weigh(b));
@@ -42,8 +42,15 @@ const indexGroups = deriveFrom("/q/unit/", (_units, state) => {
 });
 
 /** Finds the record of a unit. That of a group is found by any spelling. */
-export const findStoredUnit = (state: StateReader, kind: UnitKind, name: string): Unit | undefined =>
-  kind === "group" ? indexGroups(state).get(foldForSearch(name)) : state.get(keys.unit(kind, name));
+export const findStoredUnit = (
+  state: StateReader,
+  kind: UnitKind,
+  name: string,
+  groups?: ReadonlyMap<string, Unit>,
+): Unit | undefined =>
+  kind === "group"
+    ? (groups ?? indexGroups(state)).get(foldForSearch(name))
+    : state.get(keys.unit(kind, name));
 
 /** Like `findStoredUnit`, also in a decision, where the record is no condition of the transaction. */
 export function findStoredGroup(view: KeyReader | StateReader, name: string): Unit | undefined {

@@ -20,7 +20,7 @@ import { isUserActive } from "#domain/people/user.ts";
 import { type CountedLimit, describeShare, quotaAccountOf } from "../limits/remaining-quota.ts";
 import { budgetOfPurse } from "../money/budgets.ts";
 import { listOwnPurses } from "../money/purse-choice.ts";
-import { readPurse } from "../money/purse-funds.ts";
+import { readCredit } from "../money/purse-funds.ts";
 import type { IndexedPerson } from "../people/people-index.ts";
 import { createPrepayTest, PersonKinds } from "../people/person-kinds.ts";
 import { keys } from "../storage/keys.ts";
@@ -70,7 +70,7 @@ export class PrintObstacles {
     this.#site = new SampleSite(state);
     this.#needsFigures = this.#site.rules.some(({ when }) => testsQuota(when));
     const prepays = createPrepayTest(this.#site.state);
-    this.#kinds = new PersonKinds<Kind>(this.#site, (samples) => ({
+    const summarize = (samples: SamplePrints): Kind => ({
       prices: samples.listBlackPrices(),
       limits: samples.listLimits().map((limit) => ({
         ...limit,
@@ -82,7 +82,8 @@ export class PrintObstacles {
       ),
       prepays: prepays(samples.choice),
       decided: new Map(),
-    }));
+    });
+    this.#kinds = new PersonKinds(this.#site, summarize, undefined, "verdicts");
   }
 
   /**
@@ -100,7 +101,7 @@ export class PrintObstacles {
     if (!kind || !user || !this.#site.hasPrinters) return "right";
     const cap = (left: number, need = kind.prices.at(-1) ?? 0): number =>
       this.#needsFigures ? left : Math.max(0, Math.min(left, Math.max(1, need)));
-    const credit = user.limited && readPurse(state, user.id);
+    const credit = user.limited && readCredit(state, user.id, user);
     const room = [
       isUserActive(user, state.at) && !refuseIfBlocked(user),
       credit && cap(fundsOf(credit.payable)),

@@ -47,6 +47,8 @@ export interface PrinterDivision {
   readonly printers: readonly SamplePrinter[];
   /** One printer for all those at which a sample is decided alike. */
   readonly standIns: readonly SamplePrinter[];
+  /** Equal for divisions whose stand-ins are alike, and have the same verdicts. */
+  readonly variant: number;
 }
 
 /** A made-up department with a budget that pays only where a setting says so. */
@@ -163,7 +165,9 @@ export class SampleSite {
   #divideBy(rows: ReturnType<typeof selectRightRows>): PrinterDivision {
     const cells = rows.flatMap(([, row]) => row.printers ?? []);
     const describeTicks = ({ name }: Printer): string =>
-      JSON.stringify(cells.map((ofRow) => entryOf(ofRow, name)));
+      cells.some((ofRow) => entryOf(ofRow, name))
+        ? JSON.stringify(cells.map((ofRow) => entryOf(ofRow, name)))
+        : "";
     const judge = ({ printer }: SamplePrinter): string =>
       (["print", "print-color", "free"] as const)
         .map((each) => judgeByRows(rows, each, printer))
@@ -180,7 +184,7 @@ export class SampleSite {
       ...(alike[0] as SamplePrinter),
       all: alike.flatMap(({ all }) => all),
     }));
-    return { printers, standIns };
+    return { printers, standIns, variant: this.#numberVariant([...byVerdict.keys()]) };
   }
 
   /** Puts a printer and its queue into the site, as a sample finds them. */
@@ -198,9 +202,7 @@ export class SampleSite {
   makeUpActivity(number: number, unit: Unit, budget: Budget): string {
     const [traits, terms] = [pickDeciding.unit(unit), pickDeciding.budget(budget)];
     // The key of a budget ignores capitals and accents, so the name cannot hold this text itself.
-    const text = JSON.stringify([traits, terms]);
-    const variant = this.#variants.get(text) ?? this.#variants.size;
-    this.#variants.set(text, variant);
+    const variant = this.#numberVariant([traits, terms]);
     const owner = { kind: "activity", name: `\0${number} ${variant}` } as const;
     const id = budgetAccount(owner);
     this.#records
@@ -209,6 +211,13 @@ export class SampleSite {
       .set(keys.unit(owner.kind, owner.name), { ...owner, ...traits })
       .set(keys.quota(owner.kind, owner.name), undefined);
     return owner.name;
+  }
+
+  #numberVariant(facts: object): number {
+    const text = JSON.stringify(facts);
+    const variant = this.#variants.get(text) ?? this.#variants.size;
+    this.#variants.set(text, variant);
+    return variant;
   }
 
   #groupPrinters(printers: readonly Printer[], within: Reach): PrinterSet[] {

@@ -115,7 +115,7 @@ const findUnusualPaper = (
  * of a size that it does not take. Naming that paper lets the change be shown and priced.
  */
 export function findSpecialPaper(pages: Tally, printer: PrinterPaper): string | undefined {
-  if (usualPapers.some((name) => takesMedia(printer, name))) return undefined;
+  if (printer.media.length === 0 || usualPapers.some((name) => takesMedia(printer, name))) return undefined;
   const names = listSheetNames(printer);
   const sheets = names.map(sizeOfMedia).filter((sheet) => sheet !== undefined);
   const isTaken = (page: PaperSize | undefined): boolean =>

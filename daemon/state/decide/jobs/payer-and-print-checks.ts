@@ -190,8 +190,14 @@ export function priceRelease(
   const prices = pricesAtMachine(view, payer, printer);
   const request = { job, format, facts, queue, engines };
   const ways = createPrintPlanner(view, request);
-  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> =>
-    planWithBatches(ways, facts, ticket, at);
+  // The rules, their savings and the price all ask about the same few tickets.
+  const planned = new Map<string, ReturnType<typeof ways>>();
+  const waysTo = (ticket: Ticket): ReturnType<typeof ways> => {
+    const key = JSON.stringify(ticket);
+    const way = planned.get(key) ?? planWithBatches(ways, facts, ticket, printer);
+    planned.set(key, way);
+    return way;
+  };
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
     return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
@@ -205,7 +211,8 @@ export function priceRelease(
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
   const usual = waysTo(ruled.ticket);
   if (usual === unchangeableDocument) return refuse("document-unchangeable");
-  const canPrint = (other: Printer): boolean => !("lacks" in waysTo(ruled.ticket, other));
+  const canPrint = (other: Printer): boolean =>
+    !("lacks" in planWithBatches(ways, facts, ruled.ticket, other));
   if ("lacks" in usual)
     return offerToBeginAgain(
       refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),

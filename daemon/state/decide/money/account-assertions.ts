@@ -33,7 +33,7 @@ export function assertAccounts(view: View): void {
 
 function assertAccount(before: Account, after: Account, { legs, held, lent }: Movements): void {
   assert(after.id === before.id, "an account is stored under its own id");
-  for (const [rule, holds] of Object.entries(shapeRules)) assert(holds(after) || !holds(before), rule);
+  for (const [rule, holds] of shapeRules) assert(holds(after) || !holds(before), rule);
   assert(
     after.reserved - before.reserved === held,
     "an account reserves what its reservations and orders hold",
@@ -46,13 +46,13 @@ function assertAccount(before: Account, after: Account, { legs, held, lent }: Mo
   assert(computeUncovered(after) <= computeUncovered(before), "what is spent beyond a limit is owed");
 }
 
-const shapeRules: Readonly<Record<string, (account: Account) => boolean>> = {
+const shapeRules = Object.entries<(account: Account) => boolean>({
   "an account has whole amounts": ({ balance, reserved, allowances, overdraft }) =>
     [balance, reserved, allowances, overdraft].every(Number.isSafeInteger),
   "no grant and no debt is negative": ({ granted = 0, owed = 0 }) => granted >= 0 && owed >= 0,
   "a budget holds no free credit": ({ id, granted }) => !granted || !isBudgetAccount(id),
   "an account is not stored as a box shows it": ({ lent, hidden, planRoom }) => !lent && !hidden && !planRoom,
-};
+});
 
 const computeUncovered = (account: Account): number =>
   account.limited ? Math.max(0, -availableCredit(account) - (account.owed ?? 0)) : 0;
@@ -86,9 +86,9 @@ function visitWritten<P extends Prefix>(
   prefix: P,
   visit: (record: Records[P], sign: number) => void,
 ): void {
-  for (const [key, after] of view.writes) {
+  for (const key of view.writes.keys()) {
     if (!key.startsWith(prefix)) continue;
-    const before = view.peekStored(key as Key);
+    const [before, after] = [view.peekStored(key as Key), view.writes.get(key)];
     if (before) visit(before as Records[P], -1);
     if (after) visit(after as Records[P], 1);
   }
