@@ -52,7 +52,7 @@ export const handlers: Handlers<typeof routes, PaymentsContext> = {
     runContractTrial(context, {
       contract,
       language,
-      ...defined({ origin: context.accounting.query({ name: "public-address" }) ?? browser.origin }),
+      ...defined({ origin: browser.origin && boxOrigin(context, "site", browser.origin) }),
     }),
 
   // Online payments. Operators see everybody's payments, and users see their own.

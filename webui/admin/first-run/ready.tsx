@@ -9,6 +9,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import Code from "#shared/qr-code.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -117,7 +118,7 @@ function ClockQuestion({ now }: { readonly now: number }) {
 function Poster({ status, uri }: { readonly status: StatusView; readonly uri: string }) {
   const { say } = useWords();
   const { data: place } = useQuery(establishmentQuery);
-  const origin = place?.publicAddress ?? status.https ?? status.http;
+  const origin = useLinkOrigin(status.https ?? status.http);
   const page = place && isWalkIn(place.kind) ? origin : `${origin}/me`;
   return (
     <div className={classes.panel}>
