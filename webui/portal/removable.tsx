@@ -57,9 +57,9 @@ interface NoticeProps {
 function DeletedNotice({ title, isDisowned, undo }: NoticeProps) {
   const { say } = useWords();
   return (
-    <Card bg="var(--quoin-card)" p="sm" withBorder role="status">
+    <Card p="sm" withBorder role="status">
       <Group justify="space-between" wrap="nowrap">
-        <Text lineClamp={2} style={{ overflowWrap: "anywhere" }}>
+        <Text lineClamp={2} className="wraps">
           {say(isDisowned ? "portal.not-mine.done" : "portal.deleted", {
             title: isolateName(title) || say("portal.untitled"),
           })}

@@ -53,7 +53,7 @@ export function ScanSettings() {
       {offersCloud && !cloud && <CloudChoice preferences={data} />}
       {cloud && (
         <>
-          <Text style={{ overflowWrap: "anywhere" }}>
+          <Text className="wraps">
             {cloud.kind === "nextcloud" ? `Nextcloud · ${cloud.place}` : cloud.place}
           </Text>
           {cloud.kind === "nextcloud" && nextcloud === "signed-out" && <NextcloudSignIn />}

@@ -42,7 +42,7 @@ function UnclaimedScan({ scan: { id, scanner, at } }: { readonly scan: ScanView 
   const { say, when } = useWords();
   const claim = useApiAction("POST /api/v1/me/scans/{scan}/claim", { params: { scan: id } });
   return (
-    <Card bg="var(--quoin-card)" p="sm" withBorder>
+    <Card p="sm" withBorder>
       <Group justify="space-between" wrap="nowrap">
         <Text>{say("portal.scans.unclaimed", { scanner, at: when(at) })}</Text>
         <ActionButton action={claim} variant="filled" flex="none">
@@ -59,7 +59,7 @@ function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MySc
   const { id, name, at, bytes, pages, cut, cutReason, problem, arrivedAt } = scan;
   const size = formatBytes(language, bytes);
   return (
-    <Card bg="var(--quoin-card)" p="sm" withBorder>
+    <Card p="sm" withBorder>
       <Stack gap="xs">
         <Group wrap="nowrap" gap="sm">
           <IconScan aria-hidden size={28} stroke={1.5} />
@@ -75,7 +75,7 @@ function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MySc
         <RecognitionNote scan={scan} />
         <DeliveryStatus scan={scan} />
         {scan.sentTo && (
-          <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+          <Text size="sm" className="wraps">
             {say("portal.scans.other.sent", { address: scan.sentTo.join(", ") })}
           </Text>
         )}

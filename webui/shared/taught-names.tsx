@@ -17,7 +17,7 @@ export function TaughtNames({ names, forget }: Props) {
     <Stack gap="sm">
       {names.map(({ id, named, at, state }) => (
         <Group key={id} role="group" aria-label={named} justify="space-between" wrap="nowrap">
-          <div style={{ overflowWrap: "anywhere" }}>
+          <div className="wraps">
             <Text dir="auto">{named || "–"}</Text>
             <Hint>
               {[when(at), say(`sender.names.state.${state === "active" ? state : "with-page"}`)].join(" · ")}

@@ -47,7 +47,7 @@ export function CommandConfirmation({
   return (
     // Keep the focus in the search field, which handles Enter and Escape.
     <Stack gap="sm" p="xs" onMouseDown={(event) => event.preventDefault()}>
-      <Text fw={550} className="figures" style={{ overflowWrap: "anywhere" }}>
+      <Text fw={550} className="figures wraps">
         {command.sentence}
       </Text>
       {doing.isLost && <Text size="sm">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>}

@@ -47,7 +47,7 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
   const signOut = useSignOut();
   return (
     <Stack component="section" gap="sm">
-      <Title order={1} size="h3" dir="auto" lineClamp={2} style={{ overflowWrap: "anywhere" }}>
+      <Title order={1} size="h3" dir="auto" lineClamp={2} className="wraps">
         {name}
       </Title>
       {me?.untrusted && <MyRightsOnHold untrusted={me.untrusted} />}

@@ -54,9 +54,7 @@ export function NotificationSettings() {
           </div>
         ))}
       {data?.mailTo !== undefined && (
-        <Hint style={{ overflowWrap: "anywhere" }}>
-          {say("portal.notice.mail.to", { email: data.mailTo })}
-        </Hint>
+        <Hint className="wraps">{say("portal.notice.mail.to", { email: data.mailTo })}</Hint>
       )}
       <PushNotifications />
       <ProblemNotice error={error} />

@@ -365,7 +365,7 @@ interface HistoryCardProps {
 
 function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps) {
   return (
-    <Card bg="var(--quoin-card)" p="sm" withBorder component="article">
+    <Card p="sm" withBorder component="article">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
         <div style={{ minWidth: 0 }}>
           <Text
@@ -377,7 +377,7 @@ function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps)
           >
             {head}
           </Text>
-          <Hint lineClamp={2} dir="auto" style={{ overflowWrap: "anywhere" }}>
+          <Hint lineClamp={2} dir="auto" className="wraps">
             {facts}
           </Hint>
         </div>

@@ -14,7 +14,6 @@ export function MyBudgets() {
   return data?.budgets.map((budget) => (
     <Fragment key={budget.purse}>
       <Card
-        bg="var(--quoin-card)"
         shadow="sm"
         p="md"
         component="section"

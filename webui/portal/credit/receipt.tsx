@@ -80,7 +80,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     [say("portal.receipt.total"), total],
   ];
   return (
-    <Card bg="var(--quoin-card)" p="lg" withBorder component="article">
+    <Card p="lg" withBorder component="article">
       <Stack>
         {issuer !== undefined && <Text>{issuer}</Text>}
         <Title order={1} size="h3" className="figures">
@@ -94,7 +94,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
                 <Table.Th scope="row" fw={400} c="dimmed" pr="md" style={{ verticalAlign: "top" }}>
                   {label}
                 </Table.Th>
-                <Table.Td dir="auto" style={{ overflowWrap: "anywhere" }}>
+                <Table.Td dir="auto" className="wraps">
                   {text}
                 </Table.Td>
               </Table.Tr>

@@ -53,11 +53,11 @@ export function DeviceReady({ me, firstUsedAt, children }: Props) {
         <Text c="dimmed">{say("adding.ready.what")}</Text>
       </Stack>
       {job && (
-        <Card bg="var(--quoin-card)" p="sm" withBorder>
+        <Card p="sm" withBorder>
           <Group wrap="nowrap">
             <JobThumbnail job={job} />
             <div style={{ minWidth: 0 }}>
-              <Text fw={600} lineClamp={2} style={{ overflowWrap: "anywhere" }}>
+              <Text fw={600} lineClamp={2} className="wraps">
                 {job.title || say("portal.untitled")}
               </Text>
               <Hint>

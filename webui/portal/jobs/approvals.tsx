@@ -97,8 +97,8 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
     </Button>
   );
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="article" aria-label={name}>
-      <Stack gap="sm" style={{ overflowWrap: "anywhere" }}>
+    <Card shadow="sm" p="md" component="article" aria-label={name}>
+      <Stack gap="sm" className="wraps">
         <div>
           <Group justify="space-between" wrap="nowrap" align="flex-start">
             <Text fw={600} dir="auto">

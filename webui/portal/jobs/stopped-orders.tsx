@@ -15,7 +15,7 @@ export function StoppedOrders({ jobs }: { readonly jobs: readonly MyJobView[] })
   return data?.orders
     .filter(({ id, state, part }) => state === "accepted" && part && !jobs.some(({ order }) => order === id))
     .map((order) => (
-      <Card key={order.id} bg="var(--quoin-card)" p="sm" withBorder component="article">
+      <Card key={order.id} p="sm" withBorder component="article">
         <Text fw={550} mb="xs" dir="auto" truncate>
           {order.title || say("portal.untitled")}
         </Text>

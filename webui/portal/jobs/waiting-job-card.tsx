@@ -86,7 +86,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const isLost = job.problem === "document-lost";
   const title = sanitizeName(job.title) || say("portal.untitled");
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="article" aria-label={title}>
+    <Card shadow="sm" p="md" component="article" aria-label={title}>
       <Stack gap="sm">
         <Group justify="space-between" wrap="nowrap" align="flex-start">
           <Group wrap="nowrap" align="flex-start" miw={0}>
@@ -109,7 +109,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
               <Text
                 fw={600}
                 lineClamp={2}
-                style={{ overflowWrap: "anywhere" }}
+                className="wraps"
                 dir="auto"
                 {...(job.away ? { c: "dimmed" } : {})}
               >

@@ -143,7 +143,7 @@ function EmptyJobList({ me, choice }: { readonly me: MeView | undefined; readonl
       ? "text"
       : "pdf";
   return (
-    <Card bg="var(--quoin-card)" p="xl" withBorder>
+    <Card p="xl" withBorder>
       <Stack gap="sm" align="center" ta="center">
         <Text fw={600}>{say("portal.to-print.none")}</Text>
         <UploadButton choice={choice} size="lg" />

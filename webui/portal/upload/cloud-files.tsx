@@ -137,7 +137,7 @@ function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly logi
           >
             <Group gap="sm" wrap="nowrap">
               {folder ? <IconFolder size={20} aria-hidden /> : <IconFile size={20} aria-hidden />}
-              <Text flex={1} lineClamp={1} style={{ overflowWrap: "anywhere" }}>
+              <Text flex={1} lineClamp={1} className="wraps">
                 {name}
               </Text>
               {bytes !== undefined && <Hint className="figures">{formatBytes(language, bytes)}</Hint>}

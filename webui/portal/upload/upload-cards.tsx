@@ -29,9 +29,9 @@ function UploadCard({ sending }: { readonly sending: Upload }) {
   if (state.is === "sends" || state.is === "waits") {
     const percent = state.is === "sends" ? state.percent : 0;
     return (
-      <Card bg="var(--quoin-card)" p="sm" withBorder>
+      <Card p="sm" withBorder>
         <Group justify="space-between" wrap="nowrap">
-          <Text lineClamp={1} className="figures" style={{ overflowWrap: "anywhere" }}>
+          <Text lineClamp={1} className="figures wraps">
             {state.is === "waits"
               ? say("portal.send.next", { name: isolateName(name) })
               : say("portal.send.sending", { name: isolateName(name), percent })}
@@ -59,7 +59,7 @@ function UploadCard({ sending }: { readonly sending: Upload }) {
       onClose={() => dismissUpload(key)}
     >
       <Stack align="flex-start" gap="xs">
-        <span style={{ overflowWrap: "anywhere" }}>{describeFailure(sending, words)}</span>
+        <span className="wraps">{describeFailure(sending, words)}</span>
         {canRetry && (
           <Button variant="default" onClick={() => retryUpload(key, client)}>
             {say("portal.send.again")}

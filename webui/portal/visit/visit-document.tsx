@@ -61,7 +61,7 @@ export function DocumentSummary({ job, priced, printer }: Props) {
     <Group wrap="nowrap" miw={0} w="100%">
       <JobThumbnail job={job} />
       <Stack gap={2} flex={1} miw={0}>
-        <Text fw={600} lineClamp={2} style={{ overflowWrap: "anywhere" }}>
+        <Text fw={600} lineClamp={2} className="wraps">
           {job.title}
         </Text>
         {job.impressions === undefined && job.sentence === undefined ? (

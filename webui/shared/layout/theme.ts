@@ -40,6 +40,7 @@ export const theme = createTheme({
   cursorType: "pointer",
   focusRing: "auto",
   headings: { fontWeight: "650" },
+  components: { Card: { defaultProps: { bg: "var(--quoin-card)" } } },
   shadows: { xs: "none", sm: "0 1px 3px rgb(21 27 39 / 12%)", md: "0 1px 3px rgb(21 27 39 / 12%)" },
 });
 

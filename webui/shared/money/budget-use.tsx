@@ -85,7 +85,7 @@ const Line = ({
   readonly value: ReactNode;
 }) => (
   <Group justify="space-between" wrap="nowrap" gap="xs">
-    <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+    <Text size="sm" className="wraps">
       <bdi>{label}</bdi> <Hint span>{note}</Hint>
     </Text>
     <Text component="div" size="sm" className="figures" flex="none">

@@ -40,7 +40,7 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
         <Title order={2} size="h3">
           {say("welcome.choose")}
         </Title>
-        <Text style={{ overflowWrap: "anywhere" }}>{say("welcome.choose.hint", { name, login })}</Text>
+        <Text className="wraps">{say("welcome.choose.hint", { name, login })}</Text>
         {/* Hidden login field, so that password managers save it with the password. */}
         <input type="text" name="username" autoComplete="username" value={login} readOnly hidden />
         <PasswordField

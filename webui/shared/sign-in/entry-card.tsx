@@ -9,7 +9,7 @@ export function EntryCard({ children }: { readonly children: ReactNode }) {
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <EstablishmentMark size={56} isStacked as="h1" />
-        <Card bg="var(--quoin-card)" shadow="sm" p="lg">
+        <Card shadow="sm" p="lg">
           {children}
         </Card>
         <Group justify="center">

@@ -122,7 +122,7 @@ function ConfirmationForm({
   );
   return (
     <Form action={confirm}>
-      <Text role="status" style={{ overflowWrap: "anywhere" }}>
+      <Text role="status" className="wraps">
         {say("register.sent", { email: sent.email })}
       </Text>
       <TextField

@@ -60,7 +60,7 @@ export function SignInPage({ entered, why, ended }: Props) {
             {why ?? say("sign-in.ended.hint")}
           </Alert>
         )}
-        <Card bg="var(--quoin-card)" shadow="sm" p="lg">
+        <Card shadow="sm" p="lg">
           {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
         </Card>
         {!ended && <Registration entered={entered} />}
