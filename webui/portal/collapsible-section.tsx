@@ -27,11 +27,7 @@ export function CollapsibleSection({ title, open = false, children }: Props) {
         </Title>
         <IconChevronDown aria-hidden className={classes.arrow} />
       </summary>
-      {wasOpen && (
-        <Stack className={classes.inside} gap="md">
-          {children}
-        </Stack>
-      )}
+      {wasOpen && <Stack className={classes.inside}>{children}</Stack>}
     </details>
   );
 }

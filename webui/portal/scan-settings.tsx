@@ -130,12 +130,8 @@ function FolderForm({
               inputMode="url"
               description={say("portal.scans.allowed", { list: servers.join(", ") })}
             />
-            <TextField {...bindField("login")} autoComplete="off" autoCapitalize="none" />
-            <PasswordField
-              {...bindField("password")}
-              autoComplete="new-password"
-              description={say("portal.scanning.password.hint")}
-            />
+            <TextField {...bindField("login")} autoCapitalize="none" />
+            <PasswordField {...bindField("password")} description={say("portal.scanning.password.hint")} />
           </>
         )}
         <FormFoot label={say("portal.scanning.connect")} />

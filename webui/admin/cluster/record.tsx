@@ -52,7 +52,7 @@ export function ThisBoxRedirect() {
 
 export function BoxPage() {
   const { say } = useWords();
-  const { name = "" } = useParams<{ name: string }>();
+  const { name } = useParams<{ name: string }>();
   const seesCluster = usePermissions()("cluster.change");
   const own = useQuery(statusQuery);
   const { data: cluster, error } = useQuery({ ...clusterQuery, enabled: seesCluster });

@@ -76,9 +76,9 @@ const buildColumns = ({ say, money, language }: Words): Column<RefundRequestView
     key: "state",
     head: say("payments.state"),
     text: (request) => describeDecision({ language, money }, request),
-    tone: (request) => toneOf(request),
+    tone: toneOf,
   },
-  { key: "amount", head: say("payments.amount"), amount: (request) => knownAmountOf(request) },
+  { key: "amount", head: say("payments.amount"), amount: knownAmountOf },
 ];
 
 const toneOf = ({ decision }: RefundRequestView) =>

@@ -20,7 +20,7 @@ export function SenderNetworks() {
         <Text>{answer.join(", ") || say("first-run.networks.none")}</Text>
         <Hint>{say(`first-run.networks.${trait}.hint`)}</Hint>
         <div>
-          <AsideButton variant="default" label={say("networks.add")}>
+          <AsideButton label={say("networks.add")}>
             {(close) => <NetworkForm view={view} preset={preset} close={close} />}
           </AsideButton>
         </div>

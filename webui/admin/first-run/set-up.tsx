@@ -133,7 +133,6 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
         label={say("setup.code")}
         description={say("setup.code.where")}
         placeholder="ABCDE-FGHJK"
-        autoComplete="off"
         autoCapitalize="characters"
         spellCheck={false}
         {...bindField("code")}

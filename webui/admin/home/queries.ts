@@ -23,12 +23,12 @@ export const useFindingTasks = (code: string) =>
  */
 export function useInbox(findFix: FindFix) {
   const may = usePermissions();
-  const { data, error, refetch } = useQuery(inboxQuery);
+  const { data, error } = useQuery(inboxQuery);
   const tasks = data?.tasks.filter(
     (task) => task.kind !== "finding" || (findFix(task.finding.code)?.permissions.some(may) ?? true),
   );
   const total = data && tasks ? data.total - data.tasks.length + tasks.length : 0;
-  return { tasks, total, error, refetch };
+  return { tasks, total, error };
 }
 
 /** A month with more pages than this is fetched at intervals, instead of after every change. */

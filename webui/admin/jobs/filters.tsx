@@ -99,10 +99,7 @@ export function Filters<S extends State>({
           limit={50}
           value={printer ?? null}
           onChange={(value) => set("printer", value ?? undefined)}
-          data={[
-            ...printers.map(({ name }) => name),
-            ...(isKnown || printer === undefined ? [] : [printer]),
-          ].map((name) => ({
+          data={[...printers.map(({ name }) => name), ...(isKnown ? [] : [printer])].map((name) => ({
             value: name,
             label: printerName(name),
           }))}

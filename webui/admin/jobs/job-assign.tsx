@@ -104,7 +104,7 @@ export function MoveJobForm({ job }: { readonly job: JobView }) {
       .filter((name) => !queuePrinters.includes(name)),
   );
   return (
-    <Stack gap="xs" align="stretch">
+    <Stack gap="xs">
       <Select
         label={say("admin.job.printer")}
         description={say("acts.job.printer.hint")}

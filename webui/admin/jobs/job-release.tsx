@@ -32,7 +32,7 @@ export function ReleaseJobForm({ job }: { readonly job: JobView }) {
   const isOrder = jobAtPrinter?.order !== undefined;
   const { effect = "none", lacks } = jobAtPrinter?.places?.find((place) => place.printer === printer) ?? {};
   return (
-    <Stack gap="xs" align="stretch">
+    <Stack gap="xs">
       {isOrder && <Text size="sm">{say("reroute.kept.print-room")}</Text>}
       <PrinterChoice {...choice} />
       {jobAtPrinter?.sentence !== undefined && <Text size="sm">{jobAtPrinter.sentence}</Text>}

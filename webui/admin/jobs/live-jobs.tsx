@@ -65,9 +65,7 @@ export function LiveJobsPage() {
         rows={rows}
         error={error}
         total={rows && data.total && rows.length + data.total - data.jobs.length}
-        actions={(chosen, done) => (
-          <JobActions chosen={chosen.filter(isHeld)} done={done} unclaimed={false} />
-        )}
+        actions={(chosen, done) => <JobActions chosen={chosen.filter(isHeld)} done={done} />}
       />
       <Allowed to="settings.change">
         <HoldTimeLink />

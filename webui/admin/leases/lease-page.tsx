@@ -27,7 +27,7 @@ import { leaseWithInvoicesQuery } from "./queries.ts";
 const invoicesAtFirst = 3;
 
 export function LeasePage() {
-  const { name: printer = "" } = useParams<{ name: string }>();
+  const { name: printer } = useParams<{ name: string }>();
   const { data, error } = useQuery(leaseWithInvoicesQuery(printer));
   const isInReach = useIsInReach();
   const { data: printers } = useQuery({ ...printersQuery, enabled: usePermissions()("local.change") });

@@ -39,7 +39,6 @@ export function CardFields({ card }: { readonly card: Fields<typeof noCard> }) {
         {...card.bind("barcode")}
         label={say("patrons.barcode")}
         description={say("patrons.barcode.hint")}
-        autoComplete="off"
       />
       <TextField
         {...card.bind("pin")}

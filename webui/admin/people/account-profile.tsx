@@ -194,14 +194,7 @@ function LoginFact({ user }: Props) {
       {...useField(user, "login")<string>(user.login, String)}
       isValid={(text) => text.trim() !== ""}
     >
-      {(bound) => (
-        <TextField
-          aria-label={label}
-          description={say("admin.account.login.change")}
-          {...bound}
-          autoComplete="off"
-        />
-      )}
+      {(bound) => <TextField aria-label={label} description={say("admin.account.login.change")} {...bound} />}
     </ValueFact>
   );
 }

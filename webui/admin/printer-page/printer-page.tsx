@@ -39,7 +39,7 @@ const PrinterTerminals = lazySection(() =>
 );
 
 export function PrinterPage() {
-  const { name = "" } = useParams<{ name: string }>();
+  const { name } = useParams<{ name: string }>();
   const { data: printer, error } = useApi("GET /api/v1/printers/{printer}", { params: { printer: name } });
   const isInReach = useIsInReach();
   if (!printer) return <PendingPage error={error} height={480} />;

@@ -14,16 +14,18 @@ export const printerPages: readonly ConsolePage[] = [
       { codes: ["no-printer"], label: "admin.fix.add-printer", at: () => "/admin/printers?add=1" },
       { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerUrl },
       {
-        codes: ["printer-replaced", "printer-model", "printer-unusable", "printer-fails"],
+        codes: [
+          "printer-replaced",
+          "printer-model",
+          "printer-unusable",
+          "printer-fails",
+          "printer-test-failed",
+          "printer-test-unconfirmed",
+        ],
         label: "admin.fix.see-printer",
         at: printerUrl,
       },
       { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerUrl },
-      {
-        codes: ["printer-test-failed", "printer-test-unconfirmed"],
-        label: "admin.fix.see-printer",
-        at: printerUrl,
-      },
       {
         codes: ["printer-copies-unproven", "printer-uncalibrated"],
         label: "admin.fix.calibrate",

@@ -77,12 +77,8 @@ function Identity({ saved }: { readonly saved: EstablishmentView }) {
           <Sentence text="place.summary" words={{ kind, people }} />
         </Text>
         <AsideButton label={say("establishment.edit")} leftSection={<IconPencil aria-hidden />}>
-          {() => (
-            <>
-              <Hint mb="sm">{say("establishment.hint")}</Hint>
-              <EstablishmentForm />
-            </>
-          )}
+          <Hint mb="sm">{say("establishment.hint")}</Hint>
+          <EstablishmentForm />
         </AsideButton>
       </Group>
       <ProblemNotice error={saveWords.error} />

@@ -71,7 +71,7 @@ function Desk({ columns }: { readonly columns: number }) {
           {say("till.beyond", { amount: money(till.beyond), most: money(till.mostHeld) })}
         </Alert>
       )}
-      <SimpleGrid key={till.name} cols={{ base: 1, md: columns }} spacing="md">
+      <SimpleGrid key={till.name} cols={{ base: 1, md: columns }}>
         <TillPayment till={till} />
         <LastReceipts till={till} />
       </SimpleGrid>

@@ -112,7 +112,6 @@ function PersonSearch({
         placeholder={say("till.person.hint")}
         leftSection={<IconSearch size={20} aria-hidden />}
         {...form.bind("typed")}
-        autoComplete="off"
         autoFocus
       />
       {people.map((person) => (

@@ -19,7 +19,6 @@ export interface JobWording extends Wording {
   readonly describeMessage: (message: ScreenOf<"told">["message"]) => string;
   /** Formats the number of pages and copies. Empty while they are unknown. */
   readonly amount: (row: ListRow) => string;
-  readonly ink: (row: ListRow) => string;
   readonly facts: (row: ListRow) => string;
   /** Lists the warnings to show before the user confirms printing. */
   readonly listWarnings: (row: ListRow) => readonly string[];
@@ -115,7 +114,6 @@ function buildJobWording(words: Words): JobWording {
       ];
     },
     amount,
-    ink,
     facts: (row) => [amount(row), ink(row)].filter((text) => text !== "").join(" · "),
     offer: (...rows) => offerSentences(words, sumOffered(rows)),
     price: ({ price, offer, refusal, checking, away, lock }) =>

@@ -70,7 +70,6 @@ function SimulatedCards({
             placeholder={say("kiosk.simulation.card")}
             classNames={{ input: css.field ?? "" }}
             {...form.bind("number")}
-            autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}
             required

@@ -75,7 +75,6 @@ export function MyCards() {
             placeholder={say("portal.card.number")}
             {...form.bind("number")}
             maxLength={maxLengthOf("POST /api/v1/me/cards", "number")}
-            autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}
           />

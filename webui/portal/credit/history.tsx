@@ -228,7 +228,7 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
       {stopReasons !== "" && <Text size="sm">{say(reasonsKey, { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}
       {(job.kept || (showsMoney && (receipt !== undefined || impressions > 0))) && (
-        <Group gap="md" align="baseline">
+        <Group align="baseline">
           {showsMoney && receipt !== undefined && <ReceiptLink of={receipt} />}
           {job.kept && <PrintAgain job={job.id} />}
           {showsMoney && (
@@ -246,7 +246,7 @@ function PrintAgain({ job }: { readonly job: string }) {
   const hold = useApiAction("POST /api/v1/me/jobs/{job}/keep", { params: { job } }, () => navigate("/my"));
   return (
     <>
-      <ActionButton action={hold} variant="default" size="xs">
+      <ActionButton action={hold} size="xs">
         {say("job.again")}
       </ActionButton>
       <ProblemNotice error={hold.error} />

@@ -31,7 +31,7 @@ export function Usage() {
       />
       {data ? (
         <>
-          <Group gap="lg" wrap="nowrap" align="center">
+          <Group gap="lg" wrap="nowrap">
             <RingChart of={data.services} />
             <UsageTable of={data.services} />
           </Group>

@@ -26,7 +26,6 @@ export function VoucherForm() {
         size="md"
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
-        autoComplete="off"
         autoCapitalize="characters"
         {...form.bind("code")}
       />

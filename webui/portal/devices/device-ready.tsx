@@ -42,7 +42,7 @@ export function DeviceReady({ me, firstUsedAt, children }: Props) {
   const { data } = useApi("GET /api/v1/me/jobs", { query: newest });
   const job = data?.jobs.find(({ createdAt }) => createdAt === firstUsedAt);
   return (
-    <Stack gap="md" w="100%" maw={420} mx="auto" pt="xl">
+    <Stack w="100%" maw={420} mx="auto" pt="xl">
       <Stack gap="xs" align="center" ta="center" role="status">
         <ThemeIcon size={56} radius="xl" bg="var(--quoin-ready-tint)" c="var(--quoin-ready)">
           <IconCheck size={28} aria-hidden />

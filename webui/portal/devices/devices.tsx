@@ -67,7 +67,7 @@ export function MyDevicePage({ me }: { readonly me: MeView | undefined }) {
           }
         />
       ) : (
-        <Stack gap="md" align="flex-start">
+        <Stack align="flex-start">
           <Title order={1} size="h3">
             {say("adding.title")}
           </Title>
@@ -100,9 +100,7 @@ export function MyDevicePage({ me }: { readonly me: MeView | undefined }) {
 function WithDevices({ addresses, children }: PropsWithChildren<Pick<MyAddressesView, "addresses">>) {
   return (
     <div className={classes.columns} data-wide>
-      <Stack component="section" gap="md">
-        {children}
-      </Stack>
+      <Stack component="section">{children}</Stack>
       <Stack gap="xl">
         <RegisteredDevices addresses={addresses} />
         <SmallWindowOffer />

@@ -29,7 +29,7 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
   return (
     <Stack gap="sm">
       {(job.documentPages ?? 1) > 1 && <PagePicker job={job} set={(pages) => mutate({ pages })} />}
-      <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="md">
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <NumberInput
           label={say("portal.copies")}
           value={typed ?? job.copies ?? 1}

@@ -46,7 +46,7 @@ export function PrintOptions({ job, onChange }: Props) {
         {say("option.title")}
       </Button>
       {isOpen && (
-        <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="md">
+        <SimpleGrid cols={{ base: 1, xs: 2 }}>
           {choices.map((choice) => (
             <OptionSelect
               key={choice.name}

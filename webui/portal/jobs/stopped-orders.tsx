@@ -36,9 +36,7 @@ export function StoppedOrder({ order: { id, part } }: { readonly order: MyOrderV
       </Text>
       <Hint>{say("order.mine.stopped.hint")}</Hint>
       <ProblemNotice error={cancel.error} />
-      <ActionButton action={cancel} variant="default">
-        {say("orders.end-rest")}
-      </ActionButton>
+      <ActionButton action={cancel}>{say("orders.end-rest")}</ActionButton>
     </Stack>
   );
 }

@@ -125,7 +125,6 @@ function VisitVouchers({ visit }: { readonly visit: WholeVisit }) {
             error={isWrong && say("visit.code.wrong")}
             size="md"
             inputMode="numeric"
-            autoComplete="off"
             value={code}
             change={setCode}
             required

@@ -21,14 +21,7 @@ export function AccountRecovery({ entered }: { readonly entered: (session: Sessi
       <Title order={2} size="h3">
         {say("recovery.enter")}
       </Title>
-      <TextField
-        label={say("recovery.code")}
-        autoComplete="off"
-        isVerbatim
-        autoFocus
-        {...field}
-        {...form.bind("code")}
-      />
+      <TextField label={say("recovery.code")} isVerbatim autoFocus {...field} {...form.bind("code")} />
       <PasswordField
         label={say("recovery.password")}
         {...newPasswordProps}

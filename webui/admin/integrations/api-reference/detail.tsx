@@ -19,7 +19,7 @@ export function CallDetail({ document, call }: Props) {
   const { say } = useWords();
   const body = call.requestBody?.content;
   return (
-    <Stack gap="md">
+    <Stack>
       {call.parameters.length > 0 && (
         <Part title={say("api.parameters")}>
           <CallParameters document={document} parameters={call.parameters} />

@@ -7,7 +7,6 @@ import { formatLocalTime, parseLocalTime } from "#shared/time-zone.ts";
 interface Props {
   readonly label: string;
   readonly description?: string;
-  readonly disabled?: boolean;
   /** Initial value, in ms since 1970. Omit it for an empty field. */
   readonly first?: number | undefined;
   /** Called with the new time, or with undefined when the field is cleared or half typed. */

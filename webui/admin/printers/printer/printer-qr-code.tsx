@@ -31,7 +31,7 @@ export function PrinterQrCode({ name }: { readonly name: string }) {
   };
   if (origin === "") return null;
   return (
-    <Group wrap="nowrap" align="center">
+    <Group wrap="nowrap">
       <div ref={drawing}>
         <Code
           className={classes.code}
