@@ -11,7 +11,6 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RecognitionNote } from "#shared/recognition-note.tsx";
-import { formatBytes } from "#words/format.ts";
 
 /** Polling interval, because the box sends live events for jobs but not for scans. */
 const refreshMs = 10_000;
@@ -55,9 +54,9 @@ function UnclaimedScan({ scan: { id, scanner, at } }: { readonly scan: ScanView 
 }
 
 function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
-  const { say, when, language } = useWords();
+  const { say, when, fileSize } = useWords();
   const { id, name, at, bytes, pages, cut, cutReason, problem, arrivedAt } = scan;
-  const size = formatBytes(language, bytes);
+  const size = fileSize(bytes);
   return (
     <Card p="sm" withBorder>
       <Stack gap="xs">
@@ -114,7 +113,7 @@ const folderTargets = [
 function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
   const { id, name, bytes, to, nextAt, problem } = scan;
   const { targets, mailBytes, recipients } = mine;
-  const { say, language } = useWords();
+  const { say, fileSize } = useWords();
   const params = { scan: id };
   const send = useApiAction("PUT /api/v1/me/scans/{scan}", (target: "mail" | "folder" | "cloud") => ({
     params,
@@ -177,7 +176,7 @@ function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: M
       </Group>
       {isAddressing && <RecipientForm id={id} allowed={recipients} done={() => setAddressing(false)} />}
       {isTooLarge && targets.includes("mail") && (
-        <Hint>{say("portal.scans.mail.most", { size: formatBytes(language, mailBytes) })}</Hint>
+        <Hint>{say("portal.scans.mail.most", { size: fileSize(mailBytes) })}</Hint>
       )}
       <ProblemNotice error={send.error} />
     </>

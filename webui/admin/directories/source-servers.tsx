@@ -72,7 +72,7 @@ export function ClientCertificateField({
   setClientKey,
   savedCertificate,
 }: Props & ClientKeyProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const [unknownFile, setUnknownFile] = useState<string>();
   const { clientCertificate, ...without } = directory;
   const hasKey =
@@ -97,9 +97,8 @@ export function ClientCertificateField({
   const state = clientCertificate ? (hasKey ? "ready" : "no-key") : hasKey ? "no-certificate" : undefined;
   return (
     <Input.Wrapper
-      label={say("source.client")}
+      {...labelled("source.client")}
       labelElement="div"
-      description={say("source.client.hint")}
       error={unknownFile && say("source.client.unknown", { name: unknownFile })}
     >
       <Group my="xs">

@@ -27,7 +27,7 @@ export async function addFirstTill(title: string): Promise<void> {
 }
 
 export function PaymentStep({ next, back }: StepProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { data: hasTill, error } = useApi("GET /api/v1/tills", { select: ({ tills }) => tills.length > 0 });
   const [wantsTill, setWantsTill] = useState(true);
   const save = useAction(async () => {
@@ -46,8 +46,7 @@ export function PaymentStep({ next, back }: StepProps) {
     >
       <Stack gap="xl" maw={640}>
         <CheckboxField
-          label={say("first-run.payment.desk")}
-          description={say("first-run.payment.desk.hint")}
+          {...labelled("first-run.payment.desk")}
           value={hasTill || wantsTill}
           change={setWantsTill}
           disabled={hasTill === true}

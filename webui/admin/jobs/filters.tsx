@@ -64,7 +64,7 @@ export function Filters<S extends State>({
   readonly filters: FilterChoices<S>;
   readonly isOnePrinter?: boolean;
 }) {
-  const { say, printerName } = useWords();
+  const { say, printerName, optionsOf } = useWords();
   const listsPrinters = usePermissions()("printers.see") && !isOnePrinter;
   const { data: printers = [] } = useQuery({ ...printersQuery, enabled: listsPrinters });
   const { states, state, printer, day, set } = filters;
@@ -79,7 +79,7 @@ export function Filters<S extends State>({
         clearButtonProps={{ "aria-label": say("timeline.state.all") }}
         value={state ?? null}
         onChange={(value) => set("state", value ?? undefined)}
-        data={states.map((value: State) => ({ value, label: say(`timeline.state.${value}`) }))}
+        data={optionsOf("timeline.state", states)}
       />
       <TextField
         w={146}

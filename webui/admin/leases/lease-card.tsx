@@ -3,7 +3,6 @@ import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/format.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { IncludedPages } from "./lease-figures.tsx";
@@ -11,7 +10,7 @@ import { leaseUrl } from "./lease-url.ts";
 import { leasesQuery } from "./queries.ts";
 
 export function LeaseCard({ printer }: { readonly printer: string }) {
-  const { say, language } = useWords();
+  const { say, calendarDay } = useWords();
   const may = usePermissions();
   const { data, error } = useQuery(leasesQuery({ printer }));
   if (!data) return <ProblemNotice error={error} />;
@@ -21,7 +20,7 @@ export function LeaseCard({ printer }: { readonly printer: string }) {
   return (
     <Section
       title={say("lease.title")}
-      beside={lease && say("lease.until", { day: formatIsoDay(language, lease.ends) })}
+      beside={lease && say("lease.until", { day: calendarDay(lease.ends) })}
       aside={<SectionLink href={href}>{say(lease ? "lease.open" : "lease.add")}</SectionLink>}
     >
       {lease ? <IncludedPages lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}

@@ -10,7 +10,6 @@ import {
 import { useWords } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
-import { formatIsoDay } from "#words/format.ts";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
 import classes from "./leases.module.css";
 
@@ -61,11 +60,11 @@ export const LeaseFigures = ({ lease }: Props) => (
 );
 
 export function IncludedPages({ lease: { use, kinds, terms } }: Props) {
-  const { say, count, language, currency } = useWords();
+  const { say, count, language, currency, calendarDay } = useWords();
   if (!use) return null;
   const { used, forecast } = use;
   const head = [
-    say("lease.use", { day: formatIsoDay(language, use.since) }),
+    say("lease.use", { day: calendarDay(use.since) }),
     say("lease.use.used"),
     say("lease.use.included"),
     say("lease.use.forecast"),

@@ -10,7 +10,7 @@ import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { FormFoot, TextField } from "#shared/forms/form.tsx";
 import { LongSelect } from "#shared/forms/long-select.tsx";
-import { type Language, useWords, type Words } from "#shared/languages/words.tsx";
+import { type Language, useWords } from "#shared/languages/words.tsx";
 import { dayMs } from "#shared/time-units.ts";
 import { defined } from "#words/defined.ts";
 import { copiersQuery } from "../copiers/queries.ts";
@@ -206,21 +206,17 @@ function FigureInput({ form, prefix = "", name }: FieldsProps & { readonly name:
   );
 }
 
-const listPeriods = (say: Words["say"]) =>
-  (["month", "quarter", "half-year", "year"] as const).map((value) => ({
-    value,
-    label: say(`lease.per.${value}`),
-  }));
+const periods = ["month", "quarter", "half-year", "year"] as const;
 
 function PriceFields({ form, prefix = "" }: FieldsProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const inputs = mapPrices((name) => <FigureInput form={form} prefix={prefix} name={name} />);
   return (
     <>
       {inputs.rent}
       <NativeSelect
         label={say("lease.rent-period")}
-        data={listPeriods(say)}
+        data={optionsOf("lease.per", periods)}
         {...form.getInputProps(`${prefix}rentPeriod`)}
       />
       {inputs.blackPerThousand}
@@ -324,7 +320,7 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
         {figure("colorMinimum")}
         <NativeSelectField
           label={say("lease.included-period")}
-          data={listPeriods(say)}
+          data={optionsOf("lease.per", periods)}
           {...form.bind("includedPeriod")}
         />
         {figure("noticeMonths")}

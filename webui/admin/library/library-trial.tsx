@@ -32,14 +32,10 @@ export function LibraryTrial() {
 }
 
 export function CardFields({ card }: { readonly card: Fields<typeof noCard> }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
-      <TextField
-        {...card.bind("barcode")}
-        label={say("patrons.barcode")}
-        description={say("patrons.barcode.hint")}
-      />
+      <TextField {...card.bind("barcode")} {...labelled("patrons.barcode")} />
       <TextField
         {...card.bind("pin")}
         label={say("patrons.pin")}

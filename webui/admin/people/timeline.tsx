@@ -22,6 +22,7 @@ import { PageLink } from "#shared/links.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
 import { defined } from "#words/defined.ts";
+import { toUpperStart } from "#words/format.ts";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
 import { usePages } from "../parts/lists/paging.ts";
@@ -169,7 +170,7 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
       {title || say(isGone ? "admin.job.title-gone" : "portal.untitled")}
     </PageLink>
   ) : (
-    what.charAt(0).toUpperCase() + what.slice(1)
+    toUpperStart(what)
   );
   return (
     <TimelineItem

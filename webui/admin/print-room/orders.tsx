@@ -14,7 +14,6 @@ import { maxLengthOf } from "#shared/limits.ts";
 import { RestNotice } from "#shared/money/rest-notice.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
-import { formatDay } from "#words/format.ts";
 import { orderStateKeyOf } from "#words/printing/order-state.ts";
 import { StopJobButton } from "../jobs/job-drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -65,7 +64,7 @@ const tones: Readonly<Record<OrderView["state"], Tone>> = {
   canceled: "unknown",
 };
 
-const buildColumns = ({ say, language, charges }: Words): Column<OrderView>[] => [
+const buildColumns = ({ say, calendarDay }: Words): Column<OrderView>[] => [
   {
     key: "title",
     head: say("orders.document"),
@@ -77,7 +76,7 @@ const buildColumns = ({ say, language, charges }: Words): Column<OrderView>[] =>
   {
     key: "due",
     head: say("orders.due"),
-    text: ({ due }) => formatDue(language, due),
+    text: ({ due }) => (due ? calendarDay(due) : ""),
     sort: ({ due = "" }) => due,
     cell: ({ due = "" }) => due,
   },
@@ -88,16 +87,11 @@ const buildColumns = ({ say, language, charges }: Words): Column<OrderView>[] =>
     text: (order) => say(orderStateKeyOf(order)),
     tone: ({ state }) => tones[state],
   },
-  ...(charges
-    ? [{ key: "price", head: say("payments.amount"), amount: ({ price }: OrderView) => price }]
-    : []),
+  { key: "price", head: say("payments.amount"), amount: ({ price }) => price, ifCharging: true },
 ];
 
-const formatDue = (language: Words["language"], due: string | undefined): string =>
-  due === undefined ? "" : formatDay(language, Date.parse(due), "UTC");
-
 function OrderDetails({ order }: { readonly order: OrderView }) {
-  const { say, money, language, charges } = useWords();
+  const { say, money, charges, calendarDay } = useWords();
   const { name, copies, paper, binding, due, note, impressions, estimate, price, answer, state, part } =
     order;
   return (
@@ -109,7 +103,7 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
           [say("orders.sides"), impressions === undefined ? undefined : String(impressions)],
           [say("orders.paper"), paper],
           [say("orders.binding"), binding],
-          [say("orders.due"), formatDue(language, due)],
+          [say("orders.due"), due && calendarDay(due)],
           [say("orders.note"), note],
           [
             say("orders.estimate"),

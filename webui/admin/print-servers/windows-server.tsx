@@ -20,6 +20,7 @@ import { PageLink } from "#shared/links.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
 import { queueModes } from "../parts/queue-modes.ts";
 import { settingUrl } from "../parts/urls.ts";
 
@@ -68,7 +69,7 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   );
   const form = useFields({ mode: "tracked" as QueueView["mode"], server: "" });
   const { mode, server } = form.values;
-  const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
+  const trustedComputers = splitList(server);
   const areAddressesValid = trustedComputers.every(isIpAddress);
   const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
   const addQueues = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));

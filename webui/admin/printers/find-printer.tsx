@@ -116,7 +116,7 @@ export function PrinterSearch({ chosen, choose }: Props) {
  * inside another form.
  */
 function AddressLookup({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ address: "" });
   const { address } = form.values;
   const probe = useApiAction(
@@ -129,9 +129,8 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
       <Group align="flex-end" gap="xs">
         <TextField
           flex={1}
-          label={say("discovery.address")}
+          {...labelled("discovery.address")}
           data-autofocus
-          description={say("discovery.address.hint")}
           {...form.bind("address")}
           onKeyDown={(event) => {
             if (event.key !== "Enter" || address.trim() === "") return;

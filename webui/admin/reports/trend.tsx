@@ -3,7 +3,7 @@
 import type { CostTrend, Measures } from "#features/reports/routes/reports.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
-import { formatMonth, formatRoundMoney } from "#words/format.ts";
+import { formatMonth, formatRoundMoney, toUpperStart } from "#words/format.ts";
 import { describeYearChange, formatCents, formatShortMonth, nameYear } from "#words/money/costs.ts";
 import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -21,8 +21,6 @@ interface TrendProps {
   readonly budget?: number | undefined;
 }
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 export function Trend({ trend: { period, year, months }, measure, isSchoolYear, days, budget }: TrendProps) {
   const { say, count, money, language, currency, calendarDay } = useWords();
   const isMoney = measure === "cost" || measure === "saved";
@@ -34,8 +32,8 @@ export function Trend({ trend: { period, year, months }, measure, isSchoolYear, 
   const points = months.map(
     (each): CurvePoint => ({
       label: formatShortMonth(language, each.month),
-      name: capitalize(formatMonth(language, each.month)),
-      nameBefore: capitalize(
+      name: toUpperStart(formatMonth(language, each.month)),
+      nameBefore: toUpperStart(
         formatMonth(language, `${Number(each.month.slice(0, 4)) - 1}${each.month.slice(4)}`),
       ),
       value: each.finished?.[measure],

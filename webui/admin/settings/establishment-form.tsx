@@ -106,7 +106,7 @@ function useEstablishmentFields(saved: EstablishmentView, onSaved: Props["onSave
 }
 
 function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: EstablishmentView }) {
-  const { say, language } = useWords();
+  const { say, language, labelled } = useWords();
   const { form, save } = useEstablishmentFields(saved, onSaved);
   const { name, subtitle, logo: newLogo } = form.values;
   const logo = newLogo === undefined ? saved.logo : (newLogo ?? undefined);
@@ -155,9 +155,8 @@ function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: 
         value={form.values.streetAddress ?? ""}
       />
       <Input.Wrapper
-        label={say("establishment.logo")}
+        {...labelled("establishment.logo")}
         labelElement="div"
-        description={say("establishment.logo.hint")}
         error={form.errors["logo"]}
         errorProps={{ role: "alert" }}
       >

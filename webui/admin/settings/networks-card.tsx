@@ -15,6 +15,7 @@ import { setAnswer, useApi } from "#shared/queries.ts";
 import { Aside, AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
+import { splitList } from "../parts/lists/split-list.ts";
 import { WordChoice } from "../who-may-what/word-choice.tsx";
 import classes from "./reach.module.css";
 
@@ -158,7 +159,7 @@ export function NetworkForm({ view, network, preset, close }: FormProps) {
   };
   const form = useFields({ ...first, ranges: first.ranges.join("\n") });
   const save = useSaveNetworks(seen, close);
-  const typed = { ...form.values, ranges: form.values.ranges.split(/[\s,;]+/).filter(Boolean) };
+  const typed = { ...form.values, ranges: splitList(form.values.ranges) };
   const index = named.findIndex(({ name }) => name === network?.name);
   return (
     <Form

@@ -14,7 +14,7 @@ const noticeLevels = ["none", "info", "confirm"] as const;
 type NoticeChoices = Body<"PUT /api/v1/me/notices">;
 
 export function NotificationSettings() {
-  const { say, charges } = useWords();
+  const { say, charges, optionsOf } = useWords();
   const client = useQueryClient();
   const { data } = useApi("GET /api/v1/me/notices");
   const { mutate, error } = useApiAction("PUT /api/v1/me/notices", (body: NoticeChoices) => ({ body }), {
@@ -36,7 +36,7 @@ export function NotificationSettings() {
                   value: "usual",
                   label: say("portal.notice.usual", { notice: say(`portal.notice.is.${usual}`) }),
                 },
-                ...noticeLevels.map((value) => ({ value, label: say(`portal.notice.is.${value}`) })),
+                ...optionsOf("portal.notice.is", noticeLevels),
               ]}
               change={(chosen) => mutate({ event, notice: chosen })}
             />

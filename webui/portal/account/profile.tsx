@@ -16,7 +16,7 @@ import { type OwnField, ownFields, personFields } from "#words/person-fields.ts"
 import { CollapsibleSection } from "../collapsible-section.tsx";
 
 export function Profile({ me }: { readonly me: MeView }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const client = useQueryClient();
   const change = useApiAction("PATCH /api/v1/me", (body: Body<"PATCH /api/v1/me">) => ({ body }), {
     onSuccess: (updated) => setAnswer(client, "GET /api/v1/me", updated),
@@ -41,10 +41,7 @@ export function Profile({ me }: { readonly me: MeView }) {
         label={say("portal.mine.release")}
         description={me.release === "manual" ? say("portal.mine.release.manual.hint") : undefined}
         value={me.release}
-        data={(["default", "manual", "automatic"] as const).map((value) => ({
-          value,
-          label: say(`portal.mine.release.${value}`),
-        }))}
+        data={optionsOf("portal.mine.release", ["default", "manual", "automatic"])}
         change={(release) => change.mutate({ release })}
       />
       <SwitchField

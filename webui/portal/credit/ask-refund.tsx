@@ -50,7 +50,7 @@ export function RefundRequest({ job, printed, givenBack }: Props) {
 const usualReasons = ["pale", "blank", "crumpled"] as const;
 
 function RefundRequestForm({ job, printed }: { readonly job: string; readonly printed: number }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields<{ pages: number | string; reason: string }>(
     { pages: printed, reason: "" },
     {
@@ -79,12 +79,7 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
           {...form.getInputProps("pages")}
         />
       )}
-      <Input.Wrapper
-        size="md"
-        label={say("pay.refund.why")}
-        labelElement="div"
-        description={say("pay.refund.why.hint")}
-      >
+      <Input.Wrapper size="md" {...labelled("pay.refund.why")} labelElement="div">
         <Group gap="xs" mt={4}>
           {usualReasons.map((reason) => (
             <Button

@@ -66,7 +66,7 @@ export function HistoryPage() {
 
 function JobHistory() {
   const words = useWords();
-  const { say } = words;
+  const { say, optionsOf } = words;
   const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(
     typed.trim().slice(0, maxLengthOf("GET /api/v1/me/history", "search")),
@@ -105,10 +105,7 @@ function JobHistory() {
           aria-label={say("portal.history.which")}
           value={outcome}
           change={setOutcome}
-          data={(["all", "printed", "not"] as const).map((value) => ({
-            value,
-            label: say(`portal.history.which.${value}`),
-          }))}
+          data={optionsOf("portal.history.which", ["all", "printed", "not"])}
         />
       </Group>
       {!jobs && <Skeleton h={200} />}

@@ -18,7 +18,7 @@ type Services = Readonly<
 >;
 
 export function Usage() {
-  const { say, money } = useWords();
+  const { say, money, optionsOf } = useWords();
   const [period, setPeriod] = useState<Period>("days");
   const { data } = useApi("GET /api/v1/me/use", { query: { period }, keepsPrevious: true });
   return (
@@ -27,7 +27,7 @@ export function Usage() {
         aria-label={say("portal.use.period")}
         value={period}
         onChange={(chosen) => setPeriod(chosen as Period)}
-        data={periods.map((value) => ({ value, label: say(`portal.use.${value}`) }))}
+        data={optionsOf("portal.use", periods)}
       />
       {data ? (
         <>

@@ -11,7 +11,6 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
 import { isolateName } from "#shared/names.ts";
 import { derivedKey, refetchAfterChange, useApi } from "#shared/queries.ts";
-import { formatBytes } from "#words/format.ts";
 import { CollapsibleSection } from "../collapsible-section.tsx";
 
 type CloudKind = "nextcloud";
@@ -82,7 +81,7 @@ export function CloudSignIn({ kind, purpose }: { readonly kind: CloudKind; reado
 }
 
 function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly login: string }) {
-  const { say, language } = useWords();
+  const { say, fileSize } = useWords();
   const params = { cloud: kind };
   const [path, setPath] = useState<readonly string[]>([]);
   const { data, error } = useApi("POST /api/v1/me/clouds/{cloud}/folder", {
@@ -140,7 +139,7 @@ function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly logi
               <Text flex={1} lineClamp={1} className="wraps">
                 {name}
               </Text>
-              {bytes !== undefined && <Hint className="figures">{formatBytes(language, bytes)}</Hint>}
+              {bytes !== undefined && <Hint className="figures">{fileSize(bytes)}</Hint>}
               {!folder &&
                 (send.isPending && send.variables === name ? (
                   <Loader size="xs" aria-hidden />

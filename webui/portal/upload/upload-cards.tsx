@@ -4,7 +4,6 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { isolateName } from "#shared/names.ts";
-import { formatBytes } from "#words/format.ts";
 import { cancelUpload, dismissUpload, retryUpload, type Upload, useUploads } from "./upload-queue.ts";
 
 /** Lists unfinished and failed uploads. Finished ones appear in the job list instead. */
@@ -70,7 +69,7 @@ function UploadCard({ sending }: { readonly sending: Upload }) {
   );
 }
 
-function describeFailure({ name: fileName, file, state }: Upload, { say, language }: Words): string {
+function describeFailure({ name: fileName, file, state }: Upload, { say, fileSize }: Words): string {
   const name = isolateName(fileName);
   switch (state.is) {
     case "refused":
@@ -78,8 +77,8 @@ function describeFailure({ name: fileName, file, state }: Upload, { say, languag
     case "too-large":
       return say("portal.send.too-large", {
         name,
-        size: formatBytes(language, file.size),
-        most: formatBytes(language, state.most),
+        size: fileSize(file.size),
+        most: fileSize(state.most),
       });
     case "again":
       return say("portal.send.twice", { name });

@@ -5,7 +5,6 @@ import { IconX } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { BudgetUseView } from "#features/who-may-what/routes/budget-members.ts";
 import type { BudgetView } from "#features/who-may-what/routes/budgets.ts";
-import { formatDay } from "#words/format.ts";
 import { formatRecent } from "#words/recent.ts";
 import { useAction } from "../actions.ts";
 import { callApi } from "../api.ts";
@@ -27,9 +26,9 @@ export const useBudgetUse = ({ kind, name }: BudgetView, routes: Props["routes"]
   useApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name } });
 
 export function BudgetSpenders({ use: { since, spenders } }: { readonly use: BudgetUseView }) {
-  const { say, money, language } = useWords();
+  const { say, money, calendarDay } = useWords();
   return (
-    <Part title={say("budget.spenders", { day: formatDay(language, Date.parse(since), "UTC") })}>
+    <Part title={say("budget.spenders", { day: calendarDay(since) })}>
       {spenders.length === 0 && <Text size="sm">{say("budget.spenders.none")}</Text>}
       {spenders.map(({ name = say("budget.somebody"), amount }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two people may have one name

@@ -2,7 +2,6 @@
 // user with its expiry dates. Renders nothing if all of the credit is paid-in money.
 import { Text } from "@mantine/core";
 import type { MeView } from "#features/people/routes/me.ts";
-import { formatDay } from "#words/format.ts";
 import { usableSentence } from "#words/money/purses.ts";
 import { useWords } from "../languages/words.tsx";
 
@@ -11,17 +10,16 @@ export function CreditParts({
 }: {
   readonly credit: Pick<MeView, "own" | "grants" | "nextGrant" | "debt" | "limited">;
 }) {
-  const { say, money, language } = useWords();
+  const { say, money, calendarDay } = useWords();
   const { own, grants, nextGrant } = credit;
   // A user without a credit limit can have a negative balance, which already shows the debt. For such a user,
   // list the debt separately only if granted credit offsets the debt in the balance.
   const debt = credit.limited || grants.length > 0 ? credit.debt : undefined;
   if (grants.length === 0 && !nextGrant && debt === undefined) return null;
-  const formatDate = (date: string): string => formatDay(language, Date.parse(date), "UTC");
   return (
     <Text component="div" size="sm" c="dimmed" className="figures">
       {grants.map(({ amount, until }) => (
-        <div key={until}>{say("grant.until", { amount: money(amount), day: formatDate(until) })}</div>
+        <div key={until}>{say("grant.until", { amount: money(amount), day: calendarDay(until) })}</div>
       ))}
       {debt === undefined ? (
         <div>{say("grant.own", { amount: money(own) })}</div>
@@ -31,7 +29,7 @@ export function CreditParts({
         </Text>
       )}
       {nextGrant && (
-        <div>{say("grant.coming", { amount: money(nextGrant.amount), day: formatDate(nextGrant.day) })}</div>
+        <div>{say("grant.coming", { amount: money(nextGrant.amount), day: calendarDay(nextGrant.day) })}</div>
       )}
     </Text>
   );

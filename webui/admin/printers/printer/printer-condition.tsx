@@ -10,7 +10,7 @@ import { Timeline, TimelineItem } from "#admin/parts/timeline.tsx";
 import type { PrinterView, RecordedAlertView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
-import { formatDuration } from "#words/format.ts";
+import { formatDuration, toUpperStart } from "#words/format.ts";
 import { printerHistoryQuery, readingsQuery } from "../queries.ts";
 import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
@@ -84,7 +84,7 @@ function HistoryLine({
       at={since}
       Icon={isOngoing ? IconAlertTriangle : IconCheck}
       tone={isOngoing ? toneOfAlert(alert) : "held"}
-      title={describeAlert(words, alert).replace(/^./, (letter) => letter.toUpperCase())}
+      title={toUpperStart(describeAlert(words, alert))}
       detail={describeStopReasons(words, alert)}
       end={
         until === undefined

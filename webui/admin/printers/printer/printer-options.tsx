@@ -4,11 +4,11 @@ import { Facts } from "#admin/parts/facts.tsx";
 import { AdvancedSection } from "#admin/parts/frame/advanced.tsx";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { toUpperStart } from "#words/format.ts";
 import { optionLabel, optionValueLabel } from "#words/printing/option-labels.ts";
 
 /** Formats a media name such as `iso_a4_210x297mm` as "A4". */
-const formatMediaSize = (media: string): string =>
-  (media.split("_")[1] ?? media).replace(/^./, (letter) => letter.toUpperCase());
+const formatMediaSize = (media: string): string => toUpperStart(media.split("_")[1] ?? media);
 
 /** Lists a printer's options in a collapsed section, because the lists can be long. */
 export function PrinterOptions({ printer: { options, loaded = [] } }: { readonly printer: PrinterView }) {

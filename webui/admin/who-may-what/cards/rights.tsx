@@ -130,7 +130,7 @@ interface FormProps extends CardProps {
 }
 
 export function RightWordForm({ card, ...first }: FormProps) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const { printers } = useOverview();
   const form = useFields({ name: first.name ?? "print-color", mark: first.mark, place: first.place ?? {} });
   const { name, mark, place } = form.values;
@@ -156,7 +156,7 @@ export function RightWordForm({ card, ...first }: FormProps) {
         <NativeSelectField
           label={say("may.right.function")}
           {...form.bind("name")}
-          data={printerFunctions.map((value) => ({ value, label: say(`right.${value}`) }))}
+          data={optionsOf("right", printerFunctions)}
         />
       )}
       <Radio.Group
@@ -166,8 +166,8 @@ export function RightWordForm({ card, ...first }: FormProps) {
       >
         <Stack gap={6} mt={6}>
           <Radio value="yes" label={say("right.yes")} />
-          <Radio value="no" label={say("right.no")} description={say("right.no.hint")} />
-          <Radio value="never" label={say("right.never")} description={say("right.never.hint")} />
+          <Radio value="no" {...labelled("right.no")} />
+          <Radio value="never" {...labelled("right.never")} />
         </Stack>
       </Radio.Group>
       <LongSelect
