@@ -1,11 +1,12 @@
 // Confirmation form for an action on a box, below what will happen and what that needs. The form is shown as a panel
 // with its own URL, even on phones.
-import { Button, Text } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { ClusterBoxView } from "#features/cluster/routes.ts";
 import type { Action } from "#shared/actions.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import { SentenceList } from "../parts/lists/sentence-list.tsx";
 
 export interface Explanation {
@@ -57,9 +58,9 @@ const matchesBoxName = (typed: string, { name }: ClusterBoxView): boolean =>
 
 const Part = ({ title, lines }: { readonly title: string; readonly lines: readonly string[] }) => (
   <section aria-label={title}>
-    <Text fw={600} size="sm" c="dimmed" mb={4}>
+    <Hint fw={600} mb={4}>
       {title}
-    </Text>
+    </Hint>
     <SentenceList spacing={4} className="wraps" items={lines} />
   </section>
 );

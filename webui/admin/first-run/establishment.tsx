@@ -1,10 +1,9 @@
 // Setup wizard step for the establishment's kind, name, logo, languages and region. It also lets the
 // administrator set up the network, join a cluster or restore a backup.
-import { Anchor, Button, Skeleton, Stack, Text } from "@mantine/core";
+import { Anchor, Button, Stack, Text } from "@mantine/core";
 import { IconWorld } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import type { LocaleView } from "#features/settings/routes/place.ts";
 import { useAction } from "#shared/actions.ts";
@@ -13,7 +12,8 @@ import { establishmentQuery } from "#shared/establishment-query.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { languageNames } from "#shared/languages/language-names.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { presetCalendar } from "#words/calendar.ts";
 import { allLanguages } from "#words/index.ts";
@@ -52,7 +52,7 @@ export function EstablishmentStep(props: StepProps) {
     return (
       <LoadedStep place={place} saved={saved} hasVisitors={!unused.names.includes("guests")} {...props} />
     );
-  return error || servicesError ? <ProblemNotice error={error ?? servicesError} /> : <Skeleton h={320} />;
+  return <Pending error={error ?? servicesError} height={320} />;
 }
 
 interface LoadedProps extends StepProps {
@@ -191,12 +191,12 @@ function SpecialCases() {
       <Anchor component="button" type="button" size="sm" ta="left" onClick={() => setShowsNetwork(true)}>
         {say("first-run.network")}
       </Anchor>
-      <Anchor component={Link} href="/admin/boxes?act=join" size="sm">
+      <PageLink href="/admin/boxes?act=join" size="sm">
         {say("first-run.join")}
-      </Anchor>
-      <Anchor component={Link} href={restoreUrl} size="sm">
+      </PageLink>
+      <PageLink href={restoreUrl} size="sm">
         {say("first-run.restore")}
-      </Anchor>
+      </PageLink>
       <Aside
         title={say("first-run.network")}
         opened={showsNetwork}

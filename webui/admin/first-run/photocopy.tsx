@@ -1,5 +1,5 @@
 // Setup wizard step with all that a photocopy without an account needs: a copier that locks, coins and a screen.
-import { Anchor, Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import { Anchor, Button, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "#features/copiers/routes.ts";
@@ -11,7 +11,7 @@ import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
@@ -43,7 +43,7 @@ function Equipment() {
   const { data, error } = useQuery(copiersQuery);
   const terminals = useQuery(placesQuery).data?.flatMap(({ terminal }) => terminal ?? []);
   const { data: printers } = useQuery(printersQuery);
-  if (!data || !terminals || !printers) return error ? <ProblemNotice error={error} /> : <Skeleton h={320} />;
+  if (!data || !terminals || !printers) return <Pending error={error} height={320} />;
   const copier = data.copiers.find((each) => each.interface === "coin-box");
   const terminal = terminals.find(({ name }) => name === copier?.terminal) ?? terminals[0];
   const printer = printers.find(({ name }) => name === terminal?.printers[0]) ?? printers[0];

@@ -1,8 +1,7 @@
 // Setup wizard step that adds printers, discovered on the network or entered by address, along with a queue and
 // a card reader.
-import { Anchor, Button, Input, Stack, Text } from "@mantine/core";
+import { Button, Input, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
@@ -10,6 +9,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { TitledNameInput, titleToStore } from "../parts/inputs/name-input.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -108,9 +108,9 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               {!isPasswordRefused(data.printer) && <Text>{say("first-run.printer.anyway")}</Text>}
             </>
           )}
-          <Anchor component={Link} href="/admin/queues#print-servers" size="sm">
+          <PageLink href="/admin/queues#print-servers" size="sm">
             {say("first-run.printer.server")}
-          </Anchor>
+          </PageLink>
         </Stack>
         {printers.length > 0 && <AddedPrinters printers={printers} />}
       </div>

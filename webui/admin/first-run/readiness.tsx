@@ -2,7 +2,6 @@
 import { Button } from "@mantine/core";
 import { IconBan, IconCircleCheck, IconClock, IconId } from "@tabler/icons-react";
 import { type ComponentProps, type ReactNode, useState } from "react";
-import { Link } from "wouter";
 import type { ReadinessView } from "#features/first-run/routes/first-run.ts";
 import type { PayerView } from "#features/who-may-what/routes/payers.ts";
 import { useAction } from "#shared/actions.ts";
@@ -11,6 +10,7 @@ import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { stepUrl } from "../parts/first-steps.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
@@ -141,9 +141,9 @@ function BlockedLine({ line, school }: { readonly line: Line; readonly school: S
           {(close) => <GiftForm to={{ users: users.map(({ id }) => id) }} done={close} />}
         </AsideButton>
       ) : cause === "credit" || cause === "no-budget" ? (
-        <Button variant="default" component={Link} href={stepUrl("prices")}>
+        <LinkButton href={stepUrl("prices")}>
           {say(cause === "credit" ? "first-run.do.prices" : "first-run.mend.budgets")}
-        </Button>
+        </LinkButton>
       ) : (
         <Button
           variant="default"

@@ -3,7 +3,6 @@
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { Link } from "wouter";
 import type { StatusView } from "#features/diagnosis/routes/status.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { ActionButton } from "#shared/buttons.tsx";
@@ -11,6 +10,7 @@ import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { useLinkOrigin } from "#shared/layout/establishment-mark.tsx";
 import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import Code from "#shared/qr-code.tsx";
 import { useApi } from "#shared/queries.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
@@ -75,9 +75,9 @@ export function ReadyStep({ run, next, back }: StepProps) {
           {waiting.length > 0 && (
             <Section isBare title={say("first-run.ready.waiting")}>
               {waiting.map(({ step }) => (
-                <Anchor key={step} component={Link} href={stepUrl(step)} size="sm">
+                <PageLink key={step} href={stepUrl(step)} size="sm">
                   {say(`first-run.do.${step}`)}
-                </Anchor>
+                </PageLink>
               ))}
             </Section>
           )}

@@ -5,7 +5,7 @@ import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
 import { useApiAction } from "#shared/actions.ts";
 import { useWords } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { ErrorAlert, ProblemNotice } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 
 const pollMs = 500;
@@ -71,9 +71,7 @@ export function TestPrint({
         </Alert>
       )}
       {problem !== undefined && (
-        <Alert role="status" color="red" icon={<IconAlertTriangle aria-hidden />}>
-          {say("first-run.test.not", { why: problem })}
-        </Alert>
+        <ErrorAlert role="status">{say("first-run.test.not", { why: problem })}</ErrorAlert>
       )}
       <ProblemNotice error={print.error} />
     </Stack>

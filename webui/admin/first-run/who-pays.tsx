@@ -1,14 +1,14 @@
 // Setup wizard step that says what a page costs and who pays for the public and for staff, and opens the budgets.
-import { Anchor, Button, Stack } from "@mantine/core";
+import { Button, Stack } from "@mantine/core";
 import { IconCoins, IconUser, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link } from "wouter";
 import { useAction } from "#shared/actions.ts";
 import { type Fields, useFields } from "#shared/forms/fields.ts";
 import { Form } from "#shared/forms/form.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { ErrorAlert, Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { placePresets } from "#words/place-kinds.ts";
 import { stepUrl } from "../parts/first-steps.ts";
 import { saveChargesNothing } from "../settings/charging-card.tsx";
@@ -206,9 +206,9 @@ function PayingLines({ form, school, choice, stopCharging }: LinesProps) {
   const nobody = (
     <>
       {say("first-run.nobody")}{" "}
-      <Anchor component={Link} href={stepUrl("person")} inherit underline="always">
+      <PageLink href={stepUrl("person")} inherit underline="always">
         {say("first-run.nobody.add")}
-      </Anchor>
+      </PageLink>
     </>
   );
   const warnIfEmpty = (side: keyof PayingGroups) =>

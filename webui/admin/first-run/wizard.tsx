@@ -1,7 +1,7 @@
 // Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
 // stores the progress. Once the first run is over, the checklist of the home page opens single steps.
 
-import { Anchor, Text, VisuallyHidden } from "@mantine/core";
+import { Text, VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ComponentType, useState } from "react";
@@ -11,6 +11,7 @@ import { useApiAction } from "#shared/actions.ts";
 import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { setAnswer } from "#shared/queries.ts";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { firstStepsOf, type PlaceKind, placePresets } from "#words/place-kinds.ts";
@@ -162,9 +163,9 @@ function StepList({ kind, current, done, close }: ProgressProps & { readonly clo
           </li>
         ))}
       </ol>
-      <Anchor component={Link} href="/admin" size="sm" display="block" px={10} mt="md">
+      <PageLink href="/admin" size="sm" display="block" px={10} mt="md">
         {say("first-run.leave")}
-      </Anchor>
+      </PageLink>
     </>
   );
 }

@@ -1,9 +1,10 @@
 // Lists what may travel unencrypted, and leads to the setting that makes the pages TLS only.
-import { Anchor, List, Text } from "@mantine/core";
+import { Anchor, Text } from "@mantine/core";
 import type { CertificateView } from "#features/network/routes/certificate.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { Section } from "../parts/frame/section.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 import { SettingLink } from "../parts/settings/setting-link.tsx";
 
 export function PlainTrafficSection({
@@ -14,11 +15,7 @@ export function PlainTrafficSection({
   const { say } = useWords();
   return (
     <Section title={say("unencrypted.title")}>
-      <List>
-        {unencrypted.map((kind) => (
-          <List.Item key={kind}>{say(`unencrypted.${kind}`)}</List.Item>
-        ))}
-      </List>
+      <SentenceList items={unencrypted.map((kind) => say(`unencrypted.${kind}`))} />
       <Hint>{say("unencrypted.others")}</Hint>
       {encryptedOrigin === undefined ? (
         <Text>{say("unencrypted.needs-certificate")}</Text>

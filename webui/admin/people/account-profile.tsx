@@ -6,6 +6,7 @@ import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { Hint } from "#shared/layout/states.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { freeTextFields, personFields } from "#words/person-fields.ts";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
@@ -53,9 +54,9 @@ function useField(user: UserView, field: keyof UserView) {
           </Text>
         )}
         {note && (
-          <Text component="span" display="block" size="sm" c="dimmed">
+          <Hint span display="block">
             {note}
-          </Text>
+          </Hint>
         )}
       </span>
     );

@@ -1,6 +1,6 @@
 // Timeline of a user's jobs and credit changes, newest first. Each event shows why it happened and how to fix
 // it. The timeline answers "why could she not print?".
-import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import {
   IconArrowBackUp,
@@ -17,7 +17,7 @@ import type { UserView } from "#features/people/routes/users.ts";
 import type { TimelineEntry } from "#http/schemas/timeline.ts";
 import { callApi } from "#shared/api.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Pending } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { derivedKey } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
@@ -104,8 +104,7 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
   return (
     <Stack gap="xs">
       {hasFilters && <Filters filters={filters} />}
-      {error && !data && <ProblemNotice error={error} />}
-      {!entries && !error && <Skeleton h={160} />}
+      {!data && <Pending error={error} height={160} />}
       {entries?.length === 0 && <Text c="dimmed">{say(none)}</Text>}
       {moreLive !== undefined && (
         <PageLink href={`/admin/jobs?q=${encodeURIComponent(user.login)}`} size="sm">

@@ -1,6 +1,6 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
-import { Alert, Button, Group, List, Stack, Text } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { WindowsQueueView } from "#features/print-servers/routes/print-servers.ts";
@@ -20,6 +20,7 @@ import { PageLink } from "#shared/links.tsx";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { RefusedRows, UnusedInput } from "../parts/lists/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/lists/list-upload.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 import { splitList } from "../parts/lists/split-list.ts";
 import { queueModes } from "../parts/queue-modes.ts";
 import { settingUrl } from "../parts/urls.ts";
@@ -137,11 +138,10 @@ function SenderNotes() {
   return (
     <div>
       <Text>{say("print-servers.windows.sender")}</Text>
-      <List withPadding>
-        {(["lpr", "ipp", "raw"] as const).map((port) => (
-          <List.Item key={port}>{say(`print-servers.windows.sender.${port}`)}</List.Item>
-        ))}
-      </List>
+      <SentenceList
+        withPadding
+        items={(["lpr", "ipp", "raw"] as const).map((port) => say(`print-servers.windows.sender.${port}`))}
+      />
     </div>
   );
 }

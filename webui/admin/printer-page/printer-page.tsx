@@ -1,15 +1,13 @@
 // The page of one printer: its state, jobs, readings, copier, terminal, settings, prices and rights.
-import { Button } from "@mantine/core";
 import { IconTool } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { useLocation, useParams } from "wouter";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { PendingPage, StatusBadge } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
-import { Aside } from "../parts/frame/drawer.tsx";
+import { AsideButton } from "../parts/frame/drawer.tsx";
 import { RecordTabs } from "../parts/frame/tabs.tsx";
 import { useIsInReach, usePermissions, Withheld } from "../parts/permissions.tsx";
 import { placesQuery, slowPollMs } from "../parts/queries.ts";
@@ -59,7 +57,6 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   const { tone, label } = describePrinter(words, printer);
   const waiting = useQuery(printerHistoryQuery(name)).data?.waiting ?? 0;
   const isStopped = alert !== undefined && alert.cause !== "supply";
-  const [isRepairOpen, setRepairOpen] = useState(false);
   const { data: unit } = useQuery({
     ...unitQuery("site", site ?? ""),
     enabled: site !== undefined && may("people.see"),
@@ -82,16 +79,13 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         }
         subtitle={[kind, makeModel, !unit && site, comment].filter(Boolean).join(" · ")}
       >
-        <Button variant="default" leftSection={<IconTool aria-hidden />} onClick={() => setRepairOpen(true)}>
-          {say("repair.ask")}
-        </Button>
+        <AsideButton label={say("repair.ask")} leftSection={<IconTool aria-hidden />}>
+          <RepairRequest printer={printer} site={unit ? unitTitle(unit) : site} />
+        </AsideButton>
         {may("jobs.change") && <Rerouting printer={name} hasStuckJobs={isStopped && waiting > 0} />}
         {may("printers.change") && buttons}
       </RecordHead>
       {outcome}
-      <Aside title={say("repair.ask")} opened={isRepairOpen} close={() => setRepairOpen(false)}>
-        <RepairRequest printer={printer} site={unit ? unitTitle(unit) : site} />
-      </Aside>
       <PrinterTabs printer={printer} waiting={waiting} />
     </>
   );

@@ -1,5 +1,5 @@
 // The tab of a printer's meter readings: the days up to a chosen one, and that day's reading as a file.
-import { Group, Skeleton, Stack, Table, Text } from "@mantine/core";
+import { Group, Stack, Table, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -7,7 +7,7 @@ import type { ReadingView } from "#features/reports/routes.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EmptyState } from "#shared/layout/empty.tsx";
-import { ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { Pending, StatusBadge } from "#shared/layout/states.tsx";
 import { LinkButton } from "#shared/links.tsx";
 import { dayMs } from "#shared/time-units.ts";
 import { dateFormat } from "#words/format.ts";
@@ -58,8 +58,7 @@ export function PrinterReadings({ printer }: { readonly printer: string }) {
           </Allowed>
         )}
       </Group>
-      <ProblemNotice error={error} />
-      {!data && !error && <Skeleton h={320} />}
+      {(error || !data) && <Pending error={error} height={320} />}
       {data && !last && <EmptyState title={say("meter.none")}>{!day && say("meter.none.hint")}</EmptyState>}
       {data && last && <ReadingsTable readings={data.readings.toReversed()} />}
       {data?.more && (

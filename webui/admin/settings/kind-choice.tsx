@@ -1,9 +1,10 @@
 // The five kinds of place as cards to choose from, and what another kind would change.
-import { List, Radio } from "@mantine/core";
+import { Radio } from "@mantine/core";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { describeKindChange, type PlaceKind, placeKinds } from "#words/place-kinds.ts";
 import { Section } from "../parts/frame/section.tsx";
+import { SentenceList } from "../parts/lists/sentence-list.tsx";
 import classes from "./kind-choice.module.css";
 
 export function KindChoice({
@@ -41,11 +42,7 @@ export function KindDifferences({
   if (kind === saved.kind) return null;
   return (
     <Section isBare title={say("place.change")}>
-      <List spacing="xs">
-        {describeKindChange(language, saved, kind).map((line) => (
-          <List.Item key={line}>{line}</List.Item>
-        ))}
-      </List>
+      <SentenceList spacing="xs" items={describeKindChange(language, saved, kind)} />
     </Section>
   );
 }

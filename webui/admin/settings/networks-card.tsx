@@ -1,5 +1,5 @@
 // The establishment's networks, with what each allows.
-import { Anchor, Box, Button, Text } from "@mantine/core";
+import { Anchor, Box, Button } from "@mantine/core";
 import { IconBan, IconDeviceDesktop, IconLock, IconWifi, IconWorld } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -10,7 +10,7 @@ import { CheckboxField, NativeSelectField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Pending, ProblemNotice } from "#shared/layout/states.tsx";
+import { Hint, Pending, ProblemNotice } from "#shared/layout/states.tsx";
 import { setAnswer, useApi } from "#shared/queries.ts";
 import { Aside, AsideButton } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -75,7 +75,7 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
   const [edited, setEdited] = useState<Network>();
   const close = (): void => setEdited(undefined);
   const save = useSaveNetworks(view);
-  const hereMark = <Text span size="sm" c="dimmed">{` · ${say("networks.here")}`}</Text>;
+  const hereMark = <Hint span>{` · ${say("networks.here")}`}</Hint>;
   const nameAccess = (access: Access): string => say(`networks.allows.${access}`);
   const othersName = say(named.length > 0 ? "networks.internet" : "networks.all");
   return (
@@ -91,11 +91,11 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
                 {name}
               </Anchor>
               {here.name === name && hereMark}
-              <Text size="sm" c="dimmed" lineClamp={2}>
+              <Hint lineClamp={2}>
                 {logins && `${say("networks.logins")} · `}
                 {shared && `${say("networks.shared")} · `}
                 {ranges.join(", ")}
-              </Text>
+              </Hint>
             </div>
             <WordChoice
               among={accesses}
@@ -111,7 +111,7 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
         <div className={classes.names}>
           {othersName}
           {named.length > 0 && here.name === undefined && hereMark}
-          <Text size="sm" c="dimmed">
+          <Hint>
             {named.length > 0 && `${say("networks.elsewhere")} · `}
             <WordChoice
               among={[true, false]}
@@ -119,7 +119,7 @@ function NetworkRows({ view }: { readonly view: NetworksView }) {
               value={loginsElsewhere}
               change={(chosen) => save.mutate({ loginsElsewhere: chosen })}
             />
-          </Text>
+          </Hint>
         </div>
         <WordChoice
           among={accesses}

@@ -2,11 +2,12 @@
 import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useApiAction } from "#shared/actions.ts";
+import { ActionButton } from "#shared/buttons.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { EstablishmentMark, establishmentQuery } from "#shared/layout/establishment-mark.tsx";
-import { Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { Hint, Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
 import QrCode from "#shared/qr-code.tsx";
 import { setAnswer, useApi } from "#shared/queries.ts";
 import { AsideButton } from "../parts/frame/drawer.tsx";
@@ -45,22 +46,18 @@ function Address({ origin, isChosen }: { readonly origin: string; readonly isCho
       <QrCode text={origin} label={origin} className={classes.code} />
       <Stack gap={4}>
         <Text fw={600}>{withoutHttps(origin)}</Text>
-        <Text size="sm" c="dimmed" role="status">
+        <Hint role="status">
           {trial.data ? (
             <StatusBadge tone={trial.data.ok ? "ready" : "needs"}>{trial.data.sentence}</StatusBadge>
           ) : (
             say(isChosen ? "public-address.use" : "public-address.none")
           )}
-        </Text>
+        </Hint>
         <Group gap="xs">
           <AsideButton label={say("public-address.poster")}>
             <Poster origin={origin} />
           </AsideButton>
-          {isChosen && (
-            <Button variant="default" loading={trial.isPending} onClick={() => trial.mutate()}>
-              {say("public-address.test")}
-            </Button>
-          )}
+          {isChosen && <ActionButton action={trial}>{say("public-address.test")}</ActionButton>}
         </Group>
         <ProblemNotice error={trial.error} />
       </Stack>
@@ -84,9 +81,7 @@ function AddressForm({ saved, close }: { readonly saved: string; readonly close:
         isVerbatim
         {...form.bind("publicAddress")}
       />
-      <Text size="sm" c="dimmed">
-        {say("public-address.services")}
-      </Text>
+      <Hint>{say("public-address.services")}</Hint>
       <FormFoot label={say("page.save")} />
     </Form>
   );

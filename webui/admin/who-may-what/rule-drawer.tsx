@@ -1,12 +1,12 @@
 // The drawer in which a print rule is written or changed: models, then its sentence and what it would have done.
-import { ActionIcon, Skeleton, Stack } from "@mantine/core";
+import { ActionIcon, Stack } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import { useState } from "react";
 import type { RulesView } from "#features/who-may-what/routes/rules.ts";
 import { useApiAction, useToast } from "#shared/actions.ts";
 import { type Bound, Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, LoadError } from "#shared/layout/states.tsx";
+import { Hint, PendingPage } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { useApi } from "#shared/queries.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
@@ -86,7 +86,7 @@ export function RuleDrawer({
         )
       }
     >
-      {open && !book && (error ? <LoadError error={error} /> : <Skeleton h={240} />)}
+      {open && !book && <PendingPage error={error} height={240} />}
       {open && book && !rule && (
         <Stack>
           <Hint>{say("rule.models")}</Hint>

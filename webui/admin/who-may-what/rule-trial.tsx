@@ -1,9 +1,9 @@
 // Shows what a rule would have done to the prints of the last 30 days, and whether it can have an effect at all.
-import { Alert, Skeleton } from "@mantine/core";
+import { Alert } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, ProblemNotice } from "#shared/layout/states.tsx";
+import { Hint, Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { RelativeTime } from "#shared/relative-time.tsx";
 import classes from "./rule.module.css";
@@ -22,8 +22,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
     isAbortable: true,
     meta: { isCostly: () => true },
   });
-  if (error) return <ProblemNotice error={error} />;
-  if (!data) return <Skeleton h={96} />;
+  if (error || !data) return <Pending error={error} height={96} />;
   const { touched, looked, saved, ineffective: [ineffective] = [] } = data;
   if (ineffective)
     return (

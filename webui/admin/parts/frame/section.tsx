@@ -1,8 +1,8 @@
 // A section of a page: a heading and its content, separated from the previous section by space and a thin
 // line.
-import { Anchor, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import type { ReactNode } from "react";
-import { Link } from "wouter";
+import { PageLink } from "#shared/links.tsx";
 import classes from "./section.module.css";
 
 interface Props {
@@ -42,5 +42,5 @@ export function Section({ title, id, beside, aside, isBare, children }: Props) {
 
 /** A link to the page that has more on a section's subject. */
 export const SectionLink = (props: { readonly href: string; readonly children: string }) => (
-  <Anchor component={Link} fz={13} fw={500} {...props} />
+  <PageLink fz={13} fw={500} {...props} />
 );

@@ -1,13 +1,13 @@
 // Leads an operator through a printer's calibration: the test print, the questions, and the way round a failure.
 import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import { Link } from "wouter";
 import { printerUrl } from "#admin/parts/urls.ts";
 import type { CalibrationAnswers, PrinterView, WayRound } from "#features/printers/routes/printers.ts";
 import { type Action, useApiAction } from "#shared/actions.ts";
 import { Problem } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert, Hint, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
+import { LinkButton } from "#shared/links.tsx";
 import { CalibrationQuestions } from "./calibration-questions.tsx";
 
 export interface Calibrating {
@@ -102,14 +102,9 @@ function Failure(props: {
         {props.sentence}
         <Group gap="xs">
           {settingsToChange[props.way].map((setting) => (
-            <Button
-              key={setting}
-              variant="default"
-              component={Link}
-              href={`${printerUrl(props.printer)}?tab=settings&edit=${setting}`}
-            >
+            <LinkButton key={setting} href={`${printerUrl(props.printer)}?tab=settings&edit=${setting}`}>
               {say(`calibration.fix.${setting}`)}
-            </Button>
+            </LinkButton>
           ))}
           <Button variant="default" onClick={props.again}>
             {say("calibration.again")}

@@ -1,19 +1,15 @@
 // Lists what a printer was seen to refuse or ignore, and what the box does about it.
-import { List } from "@mantine/core";
 import { Section } from "#admin/parts/frame/section.tsx";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { SentenceList } from "../../parts/lists/sentence-list.tsx";
 
 export function PrinterHabits({ printer: { habits } }: { readonly printer: PrinterView }) {
   const { say } = useWords();
   if (!habits) return null;
   return (
     <Section title={say("habit.head")}>
-      <List size="sm" spacing={4}>
-        {habits.map(({ habit, sentence }) => (
-          <List.Item key={habit}>{sentence}</List.Item>
-        ))}
-      </List>
+      <SentenceList size="sm" spacing={4} items={habits.map(({ sentence }) => sentence)} />
     </Section>
   );
 }

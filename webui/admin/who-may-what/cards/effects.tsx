@@ -1,8 +1,8 @@
 // Says on a card which settings have no effect, and for whom.
-import { Anchor, Stack } from "@mantine/core";
-import { Link } from "wouter";
+import { Stack } from "@mantine/core";
 import { accountUrl } from "#admin/parts/urls.ts";
 import { useWords } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { describeWinner } from "#words/printing/print-terms.ts";
 import classes from "./cards.module.css";
 import { FetchedCard } from "./fetched-card.tsx";
@@ -45,9 +45,9 @@ export function Names({ members = [], people: total = 0 }: Partial<Pick<Loss, "p
   return (
     <Stack gap={4} align="flex-start">
       {members.map(({ login, name }) => (
-        <Anchor key={login} component={Link} href={accountUrl(login)} size="sm">
+        <PageLink key={login} href={accountUrl(login)} size="sm">
           {name}
-        </Anchor>
+        </PageLink>
       ))}
       {total > members.length && say("table.capped", { n: members.length, total })}
     </Stack>

@@ -1,5 +1,5 @@
 // The drawers of exceptions: the members for whom a card does not hold, and the people with a quota or payer of their own.
-import { Button, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Stack, Text } from "@mantine/core";
 import { useDebouncedValue, useDisclosure } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
@@ -12,7 +12,7 @@ import type { ExceptionsView } from "#features/who-may-what/routes/overview.ts";
 import { callApi } from "#shared/api.ts";
 import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
-import { Hint, LoadError } from "#shared/layout/states.tsx";
+import { Hint, PendingPage } from "#shared/layout/states.tsx";
 import { maxLengthOf } from "#shared/limits.ts";
 import { derivedKey, useApi } from "#shared/queries.ts";
 import { toUpperStart } from "#words/format.ts";
@@ -90,7 +90,7 @@ export function AllExceptions() {
     isAbortable: true,
     keepsPrevious: true,
   });
-  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={76} />;
+  if (!data) return <PendingPage error={error} height={76} />;
   return (
     <Stack>
       <Hint>{say("may.exception.hint")}</Hint>
@@ -151,8 +151,7 @@ function ChosenPerson({ login }: { readonly login: string }) {
       return people.find((each) => each.login === login) ?? { login, name };
     },
   });
-  if (error && !data) return <LoadError error={error} />;
-  return data ? <PersonCard person={data} /> : <Skeleton h={76} />;
+  return data ? <PersonCard person={data} /> : <PendingPage error={error} height={76} />;
 }
 
 function PersonCard({ person }: { readonly person: Person }) {

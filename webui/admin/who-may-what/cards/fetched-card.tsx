@@ -1,7 +1,6 @@
 // Fetches one group's card, which then names the members that it counts.
-import { Skeleton } from "@mantine/core";
 import type { ReactNode } from "react";
-import { ProblemNotice } from "#shared/layout/states.tsx";
+import { Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { type Card, indexOverview } from "./overview.ts";
 
@@ -20,6 +19,5 @@ export function FetchedCard({
     meta: { isCostly: () => true },
   });
   const card = data && indexOverview(data).cardOf(name);
-  if (card) return show(card);
-  return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+  return card ? show(card) : <Pending error={error} />;
 }

@@ -1,10 +1,10 @@
 // The line "Limit" of a card: quotas, what an empty budget does, rules and opening hours.
-import { Anchor, Checkbox, Stack } from "@mantine/core";
-import { Link } from "wouter";
+import { Checkbox, Stack } from "@mantine/core";
 import { unitUrl } from "#admin/parts/unit-kinds.ts";
 import { callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { describeQuota, nameQuota } from "#words/printing/print-terms.ts";
 import { QuotaForm } from "../quota-form.tsx";
 import { findLoss, markLoss } from "./effects.tsx";
@@ -135,9 +135,9 @@ export function EmptyBudgetForm({ card }: CardProps) {
         </Stack>
       </Checkbox.Group>
       {only && (
-        <Anchor component={Link} href={unitUrl(only.kind, only.name)} size="sm">
+        <PageLink href={unitUrl(only.kind, only.name)} size="sm">
           {say("may.empty.fund", { name: only.title })}
-        </Anchor>
+        </PageLink>
       )}
     </WordForm>
   );

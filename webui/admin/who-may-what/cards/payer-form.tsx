@@ -1,7 +1,6 @@
 // The form that says who pays for a group or a person. For a group it also sets the share and the regular gift.
-import { Anchor, Divider, Radio, Stack, Text } from "@mantine/core";
+import { Divider, Radio, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { Link } from "wouter";
 import { callApi } from "#shared/api.ts";
 import { NativeSelectField, SwitchField } from "#shared/forms/choices.tsx";
 import type { Bound } from "#shared/forms/form.tsx";
@@ -9,6 +8,7 @@ import { LongSelect } from "#shared/forms/long-select.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { PageLink } from "#shared/links.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
 import { toUpperStart } from "#words/format.ts";
 import { namePayer } from "#words/printing/print-terms.ts";
@@ -160,9 +160,9 @@ function PayerChoice({
         )}
         {toRadio("establishment", !isLimited)}
         {!budget && !isLimited && pays !== "department" && (
-          <Anchor component={Link} href="/admin/budgets?add=1" size="sm">
+          <PageLink href="/admin/budgets?add=1" size="sm">
             {say("budget.open")}
-          </Anchor>
+          </PageLink>
         )}
       </Stack>
     </Radio.Group>
