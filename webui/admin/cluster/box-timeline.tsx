@@ -13,7 +13,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { clusterQuery } from "./queries.ts";
 
-interface Props {
+export interface KnownBox {
   readonly box: ClusterBoxView | undefined;
   /** The detailed status, which is known only for the box that serves this page. */
   readonly status: StatusView | undefined;
@@ -27,7 +27,7 @@ interface BoxEvent {
 
 const maxChanges = 20;
 
-export function BoxTimeline({ box, status }: Props) {
+export function BoxTimeline({ box, status }: KnownBox) {
   const words = useWords();
   const { say } = words;
   // Audit rows do not say on which box a setting was changed, so in a cluster the timeline shows only the
@@ -57,7 +57,7 @@ export function BoxTimeline({ box, status }: Props) {
   );
 }
 
-function listOwnEvents({ say, language }: Words, { box, status }: Props): BoxEvent[] {
+function listOwnEvents({ say, language }: Words, { box, status }: KnownBox): BoxEvent[] {
   const verified = status?.books.verified;
   const events: [at: number | undefined, sentence: string][] = [
     [status?.startedAt, say("box.event.started", { version: status?.version ?? "" })],

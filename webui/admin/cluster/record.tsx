@@ -4,7 +4,6 @@ import { useQuery } from "@tanstack/react-query";
 import { useRef } from "react";
 import { Redirect, useParams } from "wouter";
 import type { ClusterBoxView, ClusterView } from "#features/cluster/routes.ts";
-import type { StatusView } from "#features/diagnosis/routes/status.ts";
 import { callApi } from "#shared/api.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -24,7 +23,7 @@ import { ComputerSections } from "../updates/disk.tsx";
 import { UpdateSection } from "../updates/update.tsx";
 import { BoxFindings } from "./box-findings.tsx";
 import { BoxPanel } from "./box-panel.tsx";
-import { BoxTimeline } from "./box-timeline.tsx";
+import { BoxTimeline, type KnownBox } from "./box-timeline.tsx";
 import { CutPlanSection } from "./cut-plan.tsx";
 import { formatBoxVersion } from "./list.tsx";
 import { clusterQuery } from "./queries.ts";
@@ -81,14 +80,7 @@ export function BoxPage() {
   );
 }
 
-interface Known {
-  /** Undefined for a reader who may not see the cluster. */
-  readonly box: ClusterBoxView | undefined;
-  /** The detailed status, which is known only for the box that serves this page. */
-  readonly status: StatusView | undefined;
-}
-
-function BoxHead({ box, cluster, status }: Known & { readonly cluster: ClusterView | undefined }) {
+function BoxHead({ box, cluster, status }: KnownBox & { readonly cluster: ClusterView | undefined }) {
   const { say } = useWords();
   const state = box && cluster && boxStatusOf(box, cluster);
   return (
@@ -114,7 +106,7 @@ function BoxHead({ box, cluster, status }: Known & { readonly cluster: ClusterVi
   );
 }
 
-function BoxFigures({ box, status }: Known) {
+function BoxFigures({ box, status }: KnownBox) {
   const words = useWords();
   const { say, money, count, fileSize } = words;
   const unknown = say("box.figure.unknown");
@@ -138,7 +130,7 @@ function BoxFigures({ box, status }: Known) {
   );
 }
 
-function BoxDetails({ box, status }: Known) {
+function BoxDetails({ box, status }: KnownBox) {
   const words = useWords();
   const { say } = words;
   return (

@@ -6,7 +6,7 @@ import type { ReactNode } from "react";
 import type { SourceView } from "#features/directories/routes/sources.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { bindParts } from "#shared/forms/fields.ts";
-import { TextField, verbatim } from "#shared/forms/form.tsx";
+import { type Bound, TextField, verbatim } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { defined } from "#words/defined.ts";
 import { googleDirectoryScopes } from "#words/problems/cloud-permissions.ts";
@@ -119,10 +119,8 @@ function GoogleCredentials({
   );
 }
 
-interface ChoiceProps {
+interface ChoiceProps extends Bound<string[]> {
   readonly field: "only" | "except";
-  readonly value: readonly string[];
-  readonly change: (list: string[]) => void;
 }
 
 /** Takes groups and units one a line, because their names can hold commas. */

@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { JobMoney } from "#features/credit/routes/refunds.ts";
 import type { JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
+import type { Body } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, FormFoot } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -14,13 +15,7 @@ import { purseLabel } from "#words/money/purses.ts";
 import { PersonSelect } from "../parts/inputs/person-select.tsx";
 import { ReasonInput } from "../parts/inputs/reason-input.tsx";
 
-type Purse = NonNullable<JobView["purse"]>;
-interface Move {
-  readonly charge: string;
-  readonly login?: string;
-  readonly purse: Purse;
-  readonly reason: string;
-}
+type Move = Body<"PUT /api/v1/jobs/{job}/payer">;
 
 /** Renders nothing unless the job has a charge to move, and its owner another payer. */
 export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {

@@ -3,10 +3,9 @@
 
 import { Divider, Group, Stack, Text } from "@mantine/core";
 import { IconPlayerStop } from "@tabler/icons-react";
-import type { JobMoney } from "#features/credit/routes/refunds.ts";
 import type { JobPlace, JobView } from "#features/jobs/routes/jobs.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Answer, callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Hint, Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
@@ -35,7 +34,7 @@ import { formatRefund, JobRefund } from "./job-refund.tsx";
 import { ReleaseJobForm } from "./job-release.tsx";
 import { explainJobState, formatJobNumber, jobStateLabelOf } from "./job-words.ts";
 
-type JobDetailsView = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
+type JobDetailsView = Answer<"GET /api/v1/jobs/{job}">;
 
 /** Drawer that loads and shows the job with this number. It is closed when `number` is undefined. */
 export function JobAside({

@@ -3,6 +3,7 @@ import { Alert, Checkbox, TagsInput } from "@mantine/core";
 import { useState } from "react";
 import type { UserView } from "#features/people/routes/users.ts";
 import { callApi } from "#shared/api.ts";
+import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { maxItemsOf, maxLengthOf } from "#shared/limits.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
@@ -66,10 +67,10 @@ export function RolesFact({ user }: { readonly user: UserView }) {
       version={user.version}
       save={mayGive && !isMe ? save : undefined}
     >
-      {({ value: choice, change }) => (
+      {({ value, change }) => (
         <>
-          <RoleFields choice={choice} change={change} />
-          {saved.roles.length === 0 && <RoleLockout user={{ ...user, roles: [...choice.roles] }} />}
+          <RoleFields value={value} change={change} />
+          {saved.roles.length === 0 && <RoleLockout user={{ ...user, roles: [...value.roles] }} />}
         </>
       )}
     </ValueFact>
@@ -82,13 +83,7 @@ export function RoleLockout({ user }: { readonly user: UserView }) {
   return <Alert color="yellow">{say("roles.needs-password")}</Alert>;
 }
 
-function RoleFields({
-  choice,
-  change,
-}: {
-  readonly choice: RoleChoice;
-  readonly change: (choice: RoleChoice) => void;
-}) {
+function RoleFields({ value: choice, change }: Bound<RoleChoice>) {
   const { say, labelled } = useWords();
   const { scope } = useSession();
   // An administrator of some sites or departments gives roles only there.

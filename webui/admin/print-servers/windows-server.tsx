@@ -6,7 +6,7 @@ import { useState } from "react";
 import type { WindowsQueueView } from "#features/print-servers/routes/print-servers.ts";
 import type { QueueView } from "#features/printers/routes/queues.ts";
 import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Answer, callApi } from "#shared/api.ts";
 import { ActionButton } from "#shared/buttons.tsx";
 import { downloadBlob } from "#shared/download.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
@@ -25,10 +25,7 @@ import { splitList } from "../parts/lists/split-list.ts";
 import { queueModes } from "../parts/queue-modes.ts";
 import { settingUrl } from "../parts/urls.ts";
 
-interface Preview {
-  readonly queues: readonly WindowsQueueView[];
-  readonly lpdPort?: number;
-}
+type Preview = Answer<"POST /api/v1/print-servers/windows/preview">;
 
 /**
  * PowerShell command that exports both printers and ports to one file, because only the port holds the

@@ -1,19 +1,14 @@
 // The five kinds of place as cards to choose from, and what another kind would change.
 import { Radio } from "@mantine/core";
 import type { EstablishmentView } from "#features/settings/routes/establishment.ts";
+import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { describeKindChange, type PlaceKind, placeKinds } from "#words/place-kinds.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { SentenceList } from "../parts/lists/sentence-list.tsx";
 import classes from "./kind-choice.module.css";
 
-export function KindChoice({
-  value,
-  change,
-}: {
-  readonly value: PlaceKind;
-  readonly change: (kind: PlaceKind) => void;
-}) {
+export function KindChoice({ value, change }: Bound<PlaceKind>) {
   const { say } = useWords();
   return (
     <Radio.Group aria-label={say("place.kind")} value={value} onChange={change}>

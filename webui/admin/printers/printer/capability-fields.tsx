@@ -3,6 +3,7 @@
 import { Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
+import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 
 const languages = [
@@ -25,11 +26,6 @@ export const leavesColorOpen = (printer: PrinterView): boolean =>
   /^(?:socket|lpd|usb):(?!\/\/localhost\b)/.test(printer.uri) &&
   (printer.colorUnknown === true || /[?&]color=/.test(printer.uri));
 
-interface UriProps {
-  readonly uri: string;
-  readonly change: (uri: string) => void;
-}
-
 function withParam(uri: string, name: string, value: string | undefined): string {
   const url = new URL(uri);
   if (value === undefined) url.searchParams.delete(name);
@@ -38,7 +34,7 @@ function withParam(uri: string, name: string, value: string | undefined): string
 }
 
 /** Asks whether a printer has colour. */
-export function ColorQuestion({ uri, change }: UriProps) {
+export function ColorQuestion({ value: uri, change }: Bound<string>) {
   const { say } = useWords();
   if (!URL.canParse(uri)) return null;
   return (
@@ -60,7 +56,7 @@ export function ColorQuestion({ uri, change }: UriProps) {
  * Fields for a printer's document format and its colour and two-sided support. Each is stored as a parameter
  * of the printer's URI.
  */
-export function CapabilityFields({ uri, change }: UriProps) {
+export function CapabilityFields({ value: uri, change }: Bound<string>) {
   const { say } = useWords();
   if (!URL.canParse(uri)) return null;
   const url = new URL(uri);

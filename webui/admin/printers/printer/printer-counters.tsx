@@ -3,6 +3,7 @@ import { Anchor } from "@mantine/core";
 import { Facts } from "#admin/parts/facts.tsx";
 import { Section } from "#admin/parts/frame/section.tsx";
 import type { ReadingView } from "#features/reports/routes.ts";
+import type { Answer } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { UnexplainedPages } from "../unexplained.tsx";
 import classes from "./printer-page.module.css";
@@ -10,9 +11,7 @@ import classes from "./printer-page.module.css";
 interface Props {
   readonly printer: string;
   readonly reading: ReadingView | undefined;
-  readonly counter:
-    | { readonly unit: "impressions" | "sheets"; readonly count: number; readonly color?: number }
-    | undefined;
+  readonly counter: Answer<"GET /api/v1/printers/{printer}/history">["counter"];
 }
 
 const readingPdfUrl = (printer: string, day: string): string =>

@@ -119,14 +119,14 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
           })
         }
       />
-      <TitledNameInput value={naming} change={form.set("naming")} hint={say("place.title.hint")} />
-      <UriField uri={uri} change={form.set("uri")} />
+      <TitledNameInput {...form.bind("naming")} hint={say("place.title.hint")} />
+      <UriField {...form.bind("uri")} />
       {wantsPassword && loginFields}
-      <SiteInput site={site} change={form.set("site")} />
+      <SiteInput value={site} change={form.set("site")} />
       {queueChoice.may && <QueueSelect {...queueChoice} />}
       <AdvancedSection>
         <Allowed to="money.shown">
-          <PriceProfileSelect value={price} change={form.set("price")} />
+          <PriceProfileSelect {...form.bind("price")} />
         </Allowed>
         <TextField
           {...labelled("admin.printer.comment")}
@@ -265,7 +265,7 @@ export function PrinterContactNotice({
   );
 }
 
-export function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
+export function UriField({ value: uri, change }: Bound<string>) {
   const { labelled } = useWords();
   return (
     <TextField

@@ -13,7 +13,7 @@ import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useApiAction } from "#shared/actions.ts";
 import { NativeSelectField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
-import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
+import { type Bound, Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { formatNames, nameFormat } from "#words/printing/format-names.ts";
 import { troubleSentence } from "#words/printing/ways-round.ts";
@@ -151,7 +151,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
     title: <TitleInput {...form.bind("title")} />,
     uri: (
       <>
-        <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />
+        <AddressFields printer={printer} {...form.bind("uri")} />
         {printer.login && <PrinterLogin {...form.bind("login")} hint={say("printer.login.moved")} />}
       </>
     ),
@@ -202,14 +202,12 @@ function SettingForm({ printer, setting, close }: FormProps) {
   );
 }
 
-interface AddressProps {
+interface AddressProps extends Bound<string> {
   readonly printer: PrinterView;
-  readonly uri: string;
-  readonly change: (uri: string) => void;
 }
 
 /** A printer that does not answer may have a new address from DHCP, so a search of the network is offered. */
-function AddressFields({ printer, uri, change }: AddressProps) {
+function AddressFields({ printer, value: uri, change }: AddressProps) {
   const { say, language } = useWords();
   const [trouble] = printer.reasons;
   const isLost = printer.state === "unreachable" && /^(?:ipps?|socket|lpd):/.test(printer.uri);
@@ -225,9 +223,9 @@ function AddressFields({ printer, uri, change }: AddressProps) {
         </Text>
       )}
       {isLost && <PrinterSearch chosen={uri} choose={(found) => change(found.uri)} />}
-      <UriField uri={uri} change={change} />
-      {reportsNoCapabilities(printer) && <CapabilityFields uri={uri} change={change} />}
-      {leavesColorOpen(printer) && <ColorQuestion uri={uri} change={change} />}
+      <UriField value={uri} change={change} />
+      {reportsNoCapabilities(printer) && <CapabilityFields value={uri} change={change} />}
+      {leavesColorOpen(printer) && <ColorQuestion value={uri} change={change} />}
     </>
   );
 }

@@ -11,6 +11,7 @@ import type { UnitView } from "#features/people/routes/units.ts";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useAction } from "#shared/actions.ts";
 import { callApi } from "#shared/api.ts";
+import type { Bound } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
@@ -27,13 +28,7 @@ export function useDefaultSite(): string {
 }
 
 /** Site field, hidden if no sites are defined. */
-export function SiteInput({
-  site,
-  change,
-}: {
-  readonly site: string;
-  readonly change: (site: string) => void;
-}) {
+export function SiteInput({ value: site, change }: Bound<string>) {
   return useSites().length === 0 && site === "" ? null : (
     <UnitInput kind="site" value={site} change={change} />
   );
