@@ -5,14 +5,11 @@ import { useWords } from "#shared/languages/words.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Section } from "../parts/frame/section.tsx";
-import { slowPollMs } from "../parts/queries.ts";
+import { rarely } from "../parts/queries.ts";
 
 export function BoxFindings({ box }: { readonly box: ClusterBoxView }) {
   const { say } = useWords();
-  const { data } = useApi("GET /api/v1/findings", {
-    meta: { isCostly: () => true },
-    refetchInterval: slowPollMs,
-  });
+  const { data } = useApi("GET /api/v1/findings", rarely);
   // What a box finds about the links between boxes stands in the head of each box's page.
   const own = (data?.findings ?? []).filter(
     ({ code, boxes }) => box.role === "alone" || (boxes?.includes(box.id) && !code.startsWith("box-")),

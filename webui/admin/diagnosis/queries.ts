@@ -2,7 +2,6 @@
 import { apiQuery } from "#shared/queries.ts";
 import { slowPollMs } from "../parts/queries.ts";
 
-export const firstRunQuery = apiQuery("GET /api/v1/first-run", { refetchInterval: slowPollMs });
 export const firstStepsQuery = apiQuery("GET /api/v1/first-run/steps", {
   select: ({ steps }) => steps,
   refetchInterval: slowPollMs,

@@ -12,13 +12,14 @@ import { establishmentQuery } from "#shared/establishment-query.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, PageSpinner, ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
-import { setAnswer } from "#shared/queries.ts";
+import { setAnswer, useApi } from "#shared/queries.ts";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { firstStepsOf, type PlaceKind, placePresets } from "#words/place-kinds.ts";
 import { placeCharges } from "#words/place-usage.ts";
-import { firstRunQuery, firstStepsQuery } from "../diagnosis/queries.ts";
+import { firstStepsQuery } from "../diagnosis/queries.ts";
 import { type StepName, stepNames, stepUrl, wizardUrl } from "../parts/first-steps.ts";
 import { Shell } from "../parts/frame/shell.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { EstablishmentStep } from "./establishment.tsx";
 import { helpByStep } from "./help.ts";
 import { MailStep } from "./mail.tsx";
@@ -53,7 +54,7 @@ const findStep = (name: string | undefined): StepName | undefined =>
 
 export function SetupWizard() {
   const [path] = useLocation();
-  const { data: run, error } = useQuery(firstRunQuery);
+  const { data: run, error } = useApi("GET /api/v1/first-run", { refetchInterval: slowPollMs });
   const { data: steps, error: stepsError } = useQuery(firstStepsQuery);
   const { data: place, error: placeError } = useQuery(establishmentQuery);
   if (!run || !steps || !place) {

@@ -4,8 +4,8 @@ import { useWords } from "#shared/languages/words.tsx";
 import { Hint, Pending } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
+import { rarely } from "../parts/queries.ts";
 import { AuditLines } from "../reports/audit.tsx";
-import { rarely } from "./queries.ts";
 
 const limit = 4;
 

@@ -8,7 +8,8 @@ import { periodOn, schoolCalendar } from "#words/calendar.ts";
 import { formatMonth } from "#words/format.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
 import { FigureTable } from "../parts/lists/figure-table.tsx";
-import { rarely, useYearCosts } from "./queries.ts";
+import { rarely } from "../parts/queries.ts";
+import { useYearCosts } from "./queries.ts";
 
 export function MonthTable() {
   const { say, money, language } = useWords();

@@ -1,12 +1,13 @@
 // The printers as tiles, with those that need a visit first.
 import { Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { PrinterView } from "#features/printers/routes/printers.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { supplyLevelText, supplyName } from "#words/printing/supplies.ts";
 import { Section, SectionLink } from "../parts/frame/section.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { printerUrl } from "../parts/urls.ts";
 import { PrinterDrawing } from "../printers/printer/printer-drawing.tsx";
 import {
@@ -17,11 +18,10 @@ import {
   tonerColorOf,
 } from "../printers/printer/printer-state.tsx";
 import classes from "./home.module.css";
-import { printerStatesQuery } from "./queries.ts";
 
 export function PrinterTiles() {
   const { say, count } = useWords();
-  const { data, error } = useQuery(printerStatesQuery);
+  const { data, error } = useApi("GET /api/v1/printer-states", { refetchInterval: slowPollMs });
   if (!data) return <Pending error={error} />;
   const { printers, total, working } = data;
   if (total === 0) return null;

@@ -1,17 +1,15 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
-import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "#features/reports/routes/overview.ts";
 import type { Answer } from "#shared/api.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { slowPollMs } from "../parts/queries.ts";
+import { rarely, slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
 
 const inboxPolling = {
   meta: { isCostly: (inbox: Answer<"GET /api/v1/inbox"> | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
 };
-const inboxQuery = apiQuery("GET /api/v1/inbox", { query: { fold: true }, ...inboxPolling });
 
 /** Fetches all the findings with this code. */
 export const useFindingTasks = (code: string) =>
@@ -23,7 +21,7 @@ export const useFindingTasks = (code: string) =>
  */
 export function useInbox(findFix: FindFix) {
   const may = usePermissions();
-  const { data, error } = useQuery(inboxQuery);
+  const { data, error } = useApi("GET /api/v1/inbox", { query: { fold: true }, ...inboxPolling });
   const tasks = data?.tasks.filter(
     (task) => task.kind !== "finding" || (findFix(task.finding.code)?.permissions.some(may) ?? true),
   );
@@ -38,11 +36,6 @@ export const monthQuery = apiQuery("GET /api/v1/overview/month", {
   meta: { isCostly: (month: MonthView | undefined) => (month?.pages ?? 0) > busyMonthPages },
   refetchInterval: slowPollMs,
 });
-
-export const printerStatesQuery = apiQuery("GET /api/v1/printer-states", { refetchInterval: slowPollMs });
-
-/** For what is too costly to read again after every print. */
-export const rarely = { meta: { isCostly: () => true }, refetchInterval: slowPollMs };
 
 export const useYearCosts = () =>
   useApi("GET /api/v1/reports/{report}", { params: { report: "costs" }, query: { limit: 1 }, ...rarely });

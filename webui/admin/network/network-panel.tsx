@@ -3,7 +3,6 @@
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconChevronDown, IconChevronUp, IconInfoCircle } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { NetworkView } from "#features/network/routes/network.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -12,18 +11,21 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Pending, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { SettingGroupLink, SettingLink } from "../parts/settings/setting-link.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";
 import { NetworkHosts } from "./network-hosts.tsx";
-import { networkQuery } from "./queries.ts";
+
+/** Refresh interval for the box's time, for use while a person compares it with another clock. */
+const clockPollMs = 4_000;
 
 /** With `brief`, shows only the address and clock until the user expands the details. */
 export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
   const { say } = useWords();
-  const { data: network, error } = useQuery(networkQuery);
+  const { data: network, error } = useApi("GET /api/v1/network", { refetchInterval: clockPollMs });
   const [isExpanded, { toggle }] = useDisclosure(!brief);
   if (!network) return <Pending error={error} height={240} />;
   return (

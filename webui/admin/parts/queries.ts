@@ -11,6 +11,9 @@ import { apiQuery } from "#shared/queries.ts";
  */
 export const slowPollMs = 30_000;
 
+/** For what is too costly to read again after every print. */
+export const rarely = { meta: { isCostly: () => true }, refetchInterval: slowPollMs };
+
 /** A query that asks every box is polled and does not follow each change of the state. */
 export const ofAllBoxes = { refetchInterval: 5_000, meta: { isCostly: () => true } };
 

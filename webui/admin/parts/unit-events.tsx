@@ -7,7 +7,7 @@ import { useWords } from "#shared/languages/words.tsx";
 import { useApi } from "#shared/queries.ts";
 import { ChangeDetails } from "./change-details.tsx";
 import { usePermissions } from "./permissions.tsx";
-import { slowPollMs } from "./queries.ts";
+import { rarely } from "./queries.ts";
 import { Timeline, TimelineItem } from "./timeline.tsx";
 
 type UnitEvent = ComponentProps<typeof TimelineItem> & { readonly id: string; readonly at: number };
@@ -24,8 +24,7 @@ export function useUnitChanges({ kind, name }: Pick<UnitView, "kind" | "name">):
     query: { unit: `${kind}:${name}`, limit: maxEvents },
     enabled: usePermissions()("audit.see"),
     // The box searches all changes for these, which is too much work to repeat after every print.
-    meta: { isCostly: () => true },
-    refetchInterval: slowPollMs,
+    ...rarely,
   });
   return (data?.entries ?? []).map(({ id, at, sentence, details }) => ({
     id,

@@ -14,7 +14,7 @@ import { useTableView } from "#shared/tables/table-view.ts";
 import { defined } from "#words/defined.ts";
 import { fetchAllPages, usePages } from "../parts/lists/paging.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { slowPollMs } from "../parts/queries.ts";
+import { rarely } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl } from "../parts/urls.ts";
@@ -134,9 +134,7 @@ export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
     derivedKey("GET /api/v1/users", userFilter),
     (after: string | undefined, signal: AbortSignal) => fetchUserPage(userFilter, after, pageSize, signal),
     // The box tests every person for these two filters, which is too much work to repeat after every print.
-    narrow.cannotPrint || narrow.quotaUsedUp
-      ? { meta: { isCostly: () => true }, refetchInterval: slowPollMs }
-      : {},
+    narrow.cannotPrint || narrow.quotaUsedUp ? rarely : {},
   );
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
   const columns = useColumns(seldom);

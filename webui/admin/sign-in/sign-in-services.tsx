@@ -1,10 +1,9 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
 import { Stack } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { SignInServiceView } from "#features/sign-in/routes/sign-in-services.ts";
 import { AddButton } from "#shared/buttons.tsx";
 import { useWords, type Words } from "#shared/languages/words.tsx";
-import { apiQuery } from "#shared/queries.ts";
+import { useApi } from "#shared/queries.ts";
 import { type Column, DataTable } from "#shared/tables/table.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, drawerUrl, useAside } from "../parts/frame/drawer.tsx";
@@ -14,11 +13,10 @@ import { RecoveryCodeSection } from "./recovery-code.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
 
-const servicesQuery = apiQuery("GET /api/v1/sign-in-services", { select: ({ services }) => services });
-
 export function SignInServicesPage() {
   const { say } = useWords();
-  const { data: services, error } = useQuery(servicesQuery);
+  const { data, error } = useApi("GET /api/v1/sign-in-services");
+  const services = data?.services;
   const aside = useAside();
   const selected = services?.find(({ name }) => name === aside.open);
   return (

@@ -6,6 +6,3 @@ export const pluggedInDevicesQuery = apiQuery("GET /api/v1/discovery/devices", {
   ...ofAllBoxes,
   query: { allBoxes: true },
 });
-export const readerProfilesQuery = apiQuery("GET /api/v1/reader-profiles", {
-  select: ({ profiles }) => profiles,
-});

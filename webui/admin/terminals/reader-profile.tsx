@@ -1,6 +1,5 @@
 // Sets a card reader's profile: either a known one, or one learnt by holding a card to the reader twice.
 import { Button, Group, Radio, Select, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReaderProfileView } from "#features/terminals/routes/readers.ts";
 import { useApiAction } from "#shared/actions.ts";
@@ -9,10 +8,10 @@ import { useFields } from "#shared/forms/fields.ts";
 import { TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { useApi } from "#shared/queries.ts";
 import { NameInput } from "../parts/inputs/name-input.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import type { DeviceAddress } from "./device-names.ts";
-import { readerProfilesQuery } from "./queries.ts";
 
 interface Props {
   readonly device: DeviceAddress;
@@ -21,7 +20,7 @@ interface Props {
 
 export function ReaderProfile({ device, profile }: Props) {
   const { say } = useWords();
-  const { data: profiles = [] } = useQuery(readerProfilesQuery);
+  const profiles = useApi("GET /api/v1/reader-profiles").data?.profiles ?? [];
   const [isLearning, setLearning] = useState(false);
   const setProfile = useApiAction(
     "PATCH /api/v1/terminals/{terminal}/devices/{device}",
