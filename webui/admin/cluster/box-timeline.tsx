@@ -14,6 +14,7 @@ import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { clusterQuery } from "./queries.ts";
 
 export interface KnownBox {
+  /** Undefined for a reader who may not see the cluster. */
   readonly box: ClusterBoxView | undefined;
   /** The detailed status, which is known only for the box that serves this page. */
   readonly status: StatusView | undefined;

@@ -4,7 +4,7 @@ import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Answer, callApi } from "#shared/api.ts";
 import { CheckboxField } from "#shared/forms/choices.tsx";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton, TextField } from "#shared/forms/form.tsx";
@@ -90,8 +90,10 @@ export function MyCards() {
   );
 }
 
+type Cards = Answer<"GET /api/v1/me/cards">;
+
 interface CardRowProps {
-  readonly card: { readonly ends?: string; readonly addedAt?: number };
+  readonly card: Cards["cards"][number];
   readonly remove: () => void;
 }
 
@@ -132,10 +134,7 @@ function CardRow({ card: { ends, addedAt }, remove }: CardRowProps) {
 }
 
 interface CardEnrolmentProps {
-  readonly data: {
-    readonly terminals: readonly string[];
-    readonly reading?: { readonly terminal: string; readonly ends?: string };
-  };
+  readonly data: Cards;
   readonly act: (change: CardChange) => void;
   /** Asks whether the user keeps their old cards. */
   readonly question: ReactNode;

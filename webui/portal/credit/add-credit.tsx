@@ -1,20 +1,19 @@
 // Online top-up in the portal: amount buttons that lead to the provider's page, and the latest payments.
 import { Anchor, Button, Card, Group, SegmentedControl, SimpleGrid, Stack, Text, Title } from "@mantine/core";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { MyPaymentView } from "#features/payments/routes/payments.ts";
 import { useApiAction } from "#shared/actions.ts";
-import { callApi } from "#shared/api.ts";
+import { type Answer, callApi } from "#shared/api.ts";
 import { useFields } from "#shared/forms/fields.ts";
 import { Form, SubmitButton } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, ProblemNotice, SuccessAlert } from "#shared/layout/states.tsx";
-import { apiQuery, refetchRoute } from "#shared/queries.ts";
+import { refetchRoute, useApi } from "#shared/queries.ts";
 import { TransferForm } from "./transfer-form.tsx";
 
-const paymentsQuery = apiQuery("GET /api/v1/me/payments");
 /** Polling interval after a payment. The provider notifies the box within seconds. */
 const pollMs = 2_000;
 const maxPayments = 5;
@@ -36,8 +35,7 @@ export function AddCreditSection() {
   const [hasReturned] = useState(consumeReturnMarker);
   const isAwaited = (payment: MyPaymentView | undefined): boolean =>
     hasReturned && (payment?.state === "open" || payment?.state === "pending");
-  const { data } = useQuery({
-    ...paymentsQuery,
+  const { data } = useApi("GET /api/v1/me/payments", {
     refetchInterval: ({ state }) => (isAwaited(state.data?.payments[0]) ? pollMs : false),
   });
   if (!data) return null;
@@ -87,13 +85,7 @@ function PaymentReturnNotice({
   );
 }
 
-interface PaymentMethod {
-  readonly contract: string;
-  readonly title: string;
-  readonly least: number;
-  readonly amounts: readonly number[];
-  readonly trial: boolean;
-}
+type PaymentMethod = Answer<"GET /api/v1/me/payments">["ways"][number];
 
 function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; readonly coins: boolean }) {
   const { say, money } = useWords();

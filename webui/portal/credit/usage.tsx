@@ -3,6 +3,7 @@
 import { Group, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconLeaf } from "@tabler/icons-react";
 import { useState } from "react";
+import type { Answer } from "#shared/api.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
 import { useApi } from "#shared/queries.ts";
@@ -13,9 +14,8 @@ import classes from "./use.module.css";
 const periods = ["month", "days", "year"] as const;
 const services = ["copy", "print", "scan", "fax"] as const;
 type Period = (typeof periods)[number];
-type Services = Readonly<
-  Record<(typeof services)[number], { readonly impressions: number; readonly percent: number }>
->;
+type Use = Answer<"GET /api/v1/me/use">;
+type Services = Use["services"];
 
 export function Usage() {
   const { say, money, optionsOf } = useWords();
@@ -103,13 +103,7 @@ function UsageTable({ of }: { readonly of: Services }) {
   );
 }
 
-interface PaperUseProps {
-  readonly trees: number;
-  readonly sheetsPerTree: number;
-  readonly source: string;
-  readonly sheets: number;
-  readonly spared: number;
-}
+type PaperUseProps = Use["paper"] & Pick<Use, "sheets" | "spared">;
 
 function PaperUse({ trees, sheetsPerTree, source, sheets, spared }: PaperUseProps) {
   const { say, language } = useWords();
