@@ -71,7 +71,7 @@ export function PrecautionsCard({ precautions, mainBoxes }: Props) {
       </div>
     );
   return (
-    <Card shadow="sm" p="md" component="section" aria-label={say("precautions.title")}>
+    <Card component="section" aria-label={say("precautions.title")}>
       <Form
         action={accept}
         isReady={ticked.length > 0 && (amount !== undefined || !ticked.includes("cut-plan"))}

@@ -17,7 +17,7 @@ export function ClusterSummary({ cluster }: { readonly cluster: ClusterView }) {
   const tone = clusterToneOf(cluster);
   const Icon = toneIcons[tone];
   return (
-    <Card shadow="sm" p="md" component="section" role="status">
+    <Card component="section" role="status">
       <Group wrap="nowrap" align="flex-start" gap="sm">
         <Icon
           size={28}

@@ -149,7 +149,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
     ({ name, content }) => downloadBlob(name, content),
   );
   return (
-    <Card bg="light-dark(white, var(--mantine-color-dark-6))" withBorder padding="md">
+    <Card bg="light-dark(white, var(--mantine-color-dark-6))" withBorder>
       <Stack gap={6}>
         <Group justify="space-between" gap={6}>
           <Hint>

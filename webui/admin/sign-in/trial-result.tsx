@@ -27,7 +27,7 @@ export function TrialResult({ services }: { readonly services: readonly SignInSe
     name: services.find(({ name }) => name === service)?.title ?? service,
   });
   return (
-    <Card shadow="sm" mb="md" component="section" aria-label={title}>
+    <Card mb="md" component="section" aria-label={title}>
       <Stack gap="sm" className="wraps">
         <Text fw={650}>{title}</Text>
         {signOut && (

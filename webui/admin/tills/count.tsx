@@ -9,7 +9,7 @@ import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { defined } from "#words/defined.ts";
 
-const paymentForms = ["cash", "cheque", "card"] as const;
+export const paymentForms = ["cash", "cheque", "card"] as const;
 type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;
 
 interface Props {

@@ -21,11 +21,11 @@ import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/settings/services-on.ts";
 import { accountUrl } from "../parts/urls.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
+import { paymentForms } from "./count.tsx";
 import classes from "./desk.module.css";
 import { PayOutForm } from "./pay-out.tsx";
 import { FoundVoucher } from "./voucher.tsx";
 
-const paymentForms = ["cash", "cheque", "card"] as const;
 type PaymentForm = (typeof paymentForms)[number];
 /** The most common amounts, in ten-thousandths of the currency unit. */
 const presetAmounts = [50_000, 100_000, 200_000];

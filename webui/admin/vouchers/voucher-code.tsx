@@ -17,7 +17,7 @@ export function VoucherCodeForm({ person, done }: Props) {
   const { code } = form.values;
   const redeem = useApiAction(
     "POST /api/v1/users/{login}/vouchers",
-    (typed: string) => ({ params: { login: person.login }, body: { code: typed } }),
+    { params: { login: person.login }, body: { code } },
     ({ amount, balance }) =>
       done(
         say("voucher.redeemed-for", { name: person.name, amount: money(amount), balance: money(balance) }),
@@ -27,7 +27,6 @@ export function VoucherCodeForm({ person, done }: Props) {
     <Form
       action={redeem}
       isReady={code.trim().length >= minLengthOf("POST /api/v1/users/{login}/vouchers", "code")}
-      onSubmit={() => redeem.mutate(code)}
       gap="sm"
     >
       <TextField

@@ -126,7 +126,7 @@ function RuleCard({ rule, warning, href, change, up, down }: CardProps) {
     { act: "remove", Icon: IconTrash, onClick: () => change(undefined), color: "red" },
   ] as const;
   return (
-    <Card shadow="sm" p="sm">
+    <Card p="sm">
       <Group justify="space-between" gap="xs" align="flex-start">
         <div style={{ minWidth: 0, flex: "1 1 240px", color: off ? "var(--quoin-dimmed)" : undefined }}>
           <PageLink href={href} c="inherit" fw={550}>

@@ -45,7 +45,7 @@ export function AddCreditSection() {
     <>
       {hasReturned && last && <PaymentReturnNotice payment={last} isAwaited={isAwaited(last)} />}
       {ways.length > 0 && (
-        <Card shadow="sm" p="md" component="section" aria-label={say("pay.title")}>
+        <Card shadow="sm" component="section" aria-label={say("pay.title")}>
           <Stack gap="sm">
             <Title order={2} size="h4">
               {say("pay.title")}

@@ -9,7 +9,7 @@ import { CreditParts, UsableNotice } from "#shared/money/credit-parts.tsx";
 export function CreditSummary({ me }: { readonly me: MeView | undefined }) {
   const { say, money } = useWords();
   return (
-    <Card shadow="sm" p="md">
+    <Card shadow="sm">
       <Group justify="space-between" align="flex-end" wrap="nowrap">
         <div>
           <Hint>{say("portal.credit")}</Hint>

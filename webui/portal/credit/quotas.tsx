@@ -7,7 +7,7 @@ export function MyQuotas() {
   const { data } = useApi("GET /api/v1/me/quotas");
   if (!data || data.lines.length === 0) return null;
   return (
-    <Card shadow="sm" p="md">
+    <Card shadow="sm">
       <Stack gap="sm">
         {data.lines.map((line) => {
           // Offered pages that are set aside for a box are still the user's.

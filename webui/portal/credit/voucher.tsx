@@ -9,17 +9,12 @@ import { minLengthOf } from "#shared/limits.ts";
 export function VoucherForm() {
   const { say, money } = useWords();
   const form = useFields({ code: "" });
-  const redeem = useApiAction(
-    "POST /api/v1/me/vouchers",
-    (typed: string) => ({ body: { code: typed } }),
-    () => form.reset(),
-  );
+  const redeem = useApiAction("POST /api/v1/me/vouchers", { body: form.values }, () => form.reset());
   const { data } = redeem;
   return (
     <Form
       action={redeem}
       isReady={form.values.code.trim().length >= minLengthOf("POST /api/v1/me/vouchers", "code")}
-      onSubmit={form.onSubmit(({ code }) => redeem.mutate(code))}
       gap="sm"
     >
       <TextField

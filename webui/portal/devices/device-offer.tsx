@@ -23,7 +23,7 @@ export function DeviceOffer({ isPermanent = false }: { readonly isPermanent?: bo
       )
     );
   return (
-    <Card p="md" withBorder>
+    <Card withBorder>
       <Stack gap="xs" align="center" ta="center">
         <Text fw={600}>{say("adding.title")}</Text>
         <Hint>{say("adding.what")}</Hint>

@@ -69,7 +69,7 @@ function TrustSteps({ trust: { box, source, https, authority } }: { readonly tru
 
 function Step({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
-    <Card shadow="sm" p="md" component="section">
+    <Card shadow="sm" component="section">
       <Stack gap="sm">
         <Title order={2} size="h4">
           {title}

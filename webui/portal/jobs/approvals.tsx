@@ -97,7 +97,7 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
     </Button>
   );
   return (
-    <Card shadow="sm" p="md" component="article" aria-label={name}>
+    <Card shadow="sm" component="article" aria-label={name}>
       <Stack gap="sm" className="wraps">
         <div>
           <Group justify="space-between" wrap="nowrap" align="flex-start">

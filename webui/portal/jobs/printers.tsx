@@ -39,7 +39,7 @@ export function MyPrintersPage() {
       {found
         .slice(0, maxShown)
         .map(({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
-          <Card key={name} p="md" withBorder>
+          <Card key={name} withBorder>
             <Group justify="space-between" wrap="nowrap" align="flex-start">
               <div>
                 <Text fw={600}>{title}</Text>

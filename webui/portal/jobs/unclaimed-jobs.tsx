@@ -118,7 +118,7 @@ function AddThisDevice() {
 
 function Question({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
-    <Card bg="var(--quoin-chosen)" p="md" withBorder role="group" aria-label={title}>
+    <Card bg="var(--quoin-chosen)" withBorder role="group" aria-label={title}>
       <Stack gap="xs">
         <Text fw={600}>{title}</Text>
         {children}

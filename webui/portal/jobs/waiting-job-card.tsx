@@ -86,7 +86,7 @@ export function JobCard({ job, remove, disown, chosen, fixed = false }: JobCardP
   const isLost = job.problem === "document-lost";
   const title = sanitizeName(job.title) || say("portal.untitled");
   return (
-    <Card shadow="sm" p="md" component="article" aria-label={title}>
+    <Card shadow="sm" component="article" aria-label={title}>
       <Stack gap="sm">
         <Group justify="space-between" wrap="nowrap" align="flex-start">
           <Group wrap="nowrap" align="flex-start" miw={0}>

@@ -45,7 +45,7 @@ export function LeftoverCredit({ credit, isAside = false }: Props) {
 
 function Plate({ children }: { readonly children: ReactNode }) {
   return (
-    <Card shadow="sm" p="md" ta="center" component="section">
+    <Card shadow="sm" ta="center" component="section">
       <Stack gap="sm">{children}</Stack>
     </Card>
   );

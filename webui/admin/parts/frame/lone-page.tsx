@@ -5,7 +5,7 @@ import { Logo } from "#shared/layout/logo.tsx";
 
 export const LonePage = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
   <Center mih="100dvh" p="md" component="main">
-    <Card shadow="sm" p="lg" maw={480} w="100%">
+    <Card p="lg" maw={480} w="100%">
       <Stack>
         <Group c="teal">
           <Logo size={36} />
