@@ -88,7 +88,7 @@ export function checkPages(
   return checkBudget(view, budget);
 }
 
-/** Says why a budget pays for nothing on a day. One check a line, in the order in which a person is told. */
+/** Says why a budget pays for nothing on a day. One check a line, those that end it first. */
 function checkBudget(view: DatedReader, budget: Budget, day?: string): PurseFunds["stopped"] {
   const { lastDay } = budget;
   const dayOf = (): string => day ?? dateAt(view.today, calendarOf(view).zone ?? "UTC");
@@ -117,9 +117,14 @@ export function listRefillsDue(view: DatedReader, budget: Budget, isMade = false
   );
 }
 
-/** A closed department or activity gets no refill, nor does a budget on a day on which it pays for nothing. */
-export const isRefilledOn = (view: DatedReader, budget: Budget, day: string): boolean =>
-  !unitOfBudget(view, budget.owner).closed && !checkBudget(view, budget, day);
+/** Whether a term ends a budget, which then gets no refills. One that only pauses it must not cost it a month's money. */
+const endsBudget: Record<BudgetBound, boolean> = { lastDay: true };
+
+/** A closed department or activity gets no refill, nor does a budget that has ended. */
+export function isRefilledOn(view: DatedReader, budget: Budget, day: string): boolean {
+  const term = checkBudget(view, budget, day)?.with?.term as BudgetBound | undefined;
+  return !unitOfBudget(view, budget.owner).closed && !(term && endsBudget[term]);
+}
 
 /** Returns what a person reads as left in a purse, within their share. Undefined if neither has a limit. */
 export function computeLeftFor(

@@ -76,7 +76,7 @@ export const problems = {
   "refused.budget-reached.credit":
     "The budget of “{name}” has {left} left. Print fewer pages, or pay yourself.",
   "refused.budget-reached.left": "The budget of “{name}” has {left} left. Print fewer pages.",
-  "refused.budget-stopped": "The budget no longer pays.",
+  "refused.budget-stopped": "The budget does not pay now.",
   "refused.budget-stopped.term": "{term}",
   "refused.budget-stopped.term-credit": "{term} You can pay yourself.",
   "budget.declines.lastDay": "The budget of “{name}” ended on {on}.",

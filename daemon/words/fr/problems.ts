@@ -81,7 +81,7 @@ export const problems: Translation<typeof english> = {
   "refused.budget-reached.credit":
     "Il reste {left} au budget de « {name} ». Imprimez moins de pages, ou payez vous-même.",
   "refused.budget-reached.left": "Il reste {left} au budget de « {name} ». Imprimez moins de pages.",
-  "refused.budget-stopped": "Le budget ne paie plus.",
+  "refused.budget-stopped": "Le budget ne paie pas actuellement.",
   "refused.budget-stopped.term": "{term}",
   "refused.budget-stopped.term-credit": "{term} Vous pouvez payer vous-même.",
   "budget.declines.lastDay": "Le budget de « {name} » a pris fin le {on}.",

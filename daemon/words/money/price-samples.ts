@@ -1,6 +1,12 @@
 // Lets the console price a profile that is still being typed, with the functions that charge for prints.
 
-import { type Quote, quoteDocument, type UserPrices } from "#domain/jobs/charges/price.ts";
+import {
+  type PriceProfile,
+  pricesFor,
+  type Quote,
+  quoteDocument,
+  type UserPrices,
+} from "#domain/jobs/charges/price.ts";
 import { type Ink, type PricedSize, ratesOf, type Tariff } from "#domain/jobs/charges/size-price.ts";
 import { packCounts, plainTicket } from "#domain/jobs/document.ts";
 import { applyPermille } from "#domain/money/money.ts";
@@ -18,25 +24,25 @@ export {
 export interface PlainPrices extends Record<Ink, number> {
   readonly sizes: UserPrices["sizes"];
   readonly tariff?: Tariff<number>;
-  readonly group?: NonNullable<UserPrices["group"]>;
+  readonly groups?: Readonly<Record<string, number>>;
 }
 
 export interface SampleDocument extends Record<"mono" | "color", number> {
   readonly size?: "a3";
   readonly isDuplex?: boolean;
+  /** A group of its owner. */
+  readonly group?: string;
 }
 
-export function quoteSample(prices: PlainPrices, { mono, color, size, isDuplex }: SampleDocument): Quote {
+export function quoteSample(prices: PlainPrices, sample: SampleDocument): Quote {
+  const { mono, color, size, isDuplex, group } = sample;
   const pages = packCounts([
     { color: false, size: size ?? "a4", count: mono },
     { color: true, size: size ?? "a4", count: color },
   ]);
   const sides = isDuplex ? "two-sided-long-edge" : "one-sided";
-  return quoteDocument(
-    { pages, copiesInside: 1, engine: "" },
-    { ...plainTicket, sides },
-    prices as UserPrices,
-  );
+  const own = pricesFor(prices as PriceProfile, 0, group === undefined ? [] : [group]);
+  return quoteDocument({ pages, copiesInside: 1, engine: "" }, { ...plainTicket, sides }, own);
 }
 
 /** Returns the price of one side, or undefined for a size that has neither a price nor a factor. */

@@ -168,7 +168,9 @@ function buildColumns(words: Words): Column<BudgetView>[] {
       key: "refill",
       head: say("budget.refill"),
       text: ({ refill, stopped }) =>
-        refill && !stopped ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}` : "",
+        refill && (!stopped || refill.next)
+          ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}`
+          : "",
       spare: true,
     },
     { key: "manager", head: say("budget.manager"), text: ({ managerName = "" }) => managerName },

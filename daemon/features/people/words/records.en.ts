@@ -39,7 +39,7 @@ export const records = {
   "person.state.right": "No right to print",
   "person.state.rule": "Blocked by a rule",
   "person.state.budget": "Budget used up",
-  "person.state.stopped-budget": "Budget no longer pays",
+  "person.state.stopped-budget": "Budget does not pay now",
   "person.state.credit": "No credit",
   "person.state.ended": "Account ended",
   "person.state.closed": "Account closed",

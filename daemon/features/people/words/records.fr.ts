@@ -42,7 +42,7 @@ export const records: Translation<typeof english> = {
   "person.state.right": "Impression interdite",
   "person.state.rule": "Bloqué par une règle",
   "person.state.budget": "Budget épuisé",
-  "person.state.stopped-budget": "Budget arrêté",
+  "person.state.stopped-budget": "Le budget ne paie pas",
   "person.state.credit": "Sans crédit",
   "person.state.ended": "Compte expiré",
   "person.state.closed": "Compte fermé",

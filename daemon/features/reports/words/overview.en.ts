@@ -20,7 +20,7 @@ export const overview = {
   "home.blocked.quota.fix": "Change the quota",
   "home.blocked.budget": "the budget is empty",
   "home.blocked.budget.fix": "See the budgets",
-  "home.blocked.stopped-budget": "the budget no longer pays",
+  "home.blocked.stopped-budget": "the budget does not pay now",
   "home.blocked.stopped-budget.fix": "See the budgets",
   "home.blocked.credit": "no budget, credit or free pages",
   "home.blocked.credit.fix": "Choose who pays",

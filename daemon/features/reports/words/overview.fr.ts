@@ -27,7 +27,7 @@ export const overview: Translation<typeof english> = {
   "home.blocked.quota.fix": "Revoir le quota",
   "home.blocked.budget": "budget vide",
   "home.blocked.budget.fix": "Voir les budgets",
-  "home.blocked.stopped-budget": "le budget ne paie plus",
+  "home.blocked.stopped-budget": "le budget ne paie pas actuellement",
   "home.blocked.stopped-budget.fix": "Voir les budgets",
   "home.blocked.credit": "ni budget, ni crédit, ni pages offertes",
   "home.blocked.credit.fix": "Choisir qui paie",

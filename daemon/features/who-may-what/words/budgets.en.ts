@@ -141,7 +141,7 @@ export const budgets = {
   "budget.prospect.unlimited": "Pays even when empty",
   "budget.low": "Running out",
   "budget.empty": "Empty",
-  "budget.stopped": "No longer pays",
+  "budget.stopped": "Does not pay now",
   "budget.pays-until": "Pays until {day}",
   "budget.use": "Members and spending",
   "budget.manager": "Head",

@@ -146,7 +146,7 @@ export const budgets: Translation<typeof english> = {
   "budget.prospect.unlimited": "Paie même vide",
   "budget.low": "Bientôt épuisé",
   "budget.empty": "Vide",
-  "budget.stopped": "Ne paie plus",
+  "budget.stopped": "Ne paie pas actuellement",
   "budget.pays-until": "Paie jusqu'au {day}",
   "budget.use": "Membres et dépenses",
   "budget.manager": "Responsable",

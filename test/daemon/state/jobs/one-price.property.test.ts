@@ -101,6 +101,13 @@ test("the quote, the trial, an order's estimate, the reservation and the charge 
   }
 });
 
+test("whoever has the right to print for free pays nothing, whatever the profile", () => {
+  for (const { world, mono, color, seed } of listSchools()) {
+    world.must({ name: "set-right", by, group: "pupils", ticks: { free: true } });
+    assert.equal(chargePrint(world, mono, color), 0, seed);
+  }
+});
+
 test("no sides of a print cost nothing, and more sides never cost less", () => {
   for (const { world, mono, color, seed } of listSchools()) {
     const id = release(world, sendJob(world, mono, color));

@@ -65,7 +65,9 @@ export function PriceExample({ prices, groups }: Props) {
           <Text key={name} c="dimmed" className="figures">
             {say("admin.price.for-group", {
               name,
-              amount: money(quoteSample({ ...prices, group: { name, permille } }, sample).total),
+              amount: money(
+                quoteSample({ ...prices, groups: { [name]: permille } }, { ...sample, group: name }).total,
+              ),
             })}
           </Text>
         ))}
