@@ -8,8 +8,7 @@ import { joinTokenMs } from "#domain/boxes/join-token.ts";
 import type { BoxId } from "#domain/ids.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
 import { declareDead } from "#offline/index.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Cluster } from "./cluster.ts";
 import { createClusterReports } from "./cluster-reports.ts";
 import type { Engine } from "./engine.ts";
@@ -19,8 +18,7 @@ import type { JoinTokens } from "./membership/join-token-timers.ts";
 import type { MembershipChanges } from "./membership/membership-changes.ts";
 import { sumHeldCredit } from "./membership/removed-boxes.ts";
 
-export interface BoxesServiceParts {
-  readonly box: BoxId;
+export interface BoxesServiceParts extends Pick<BoxBasics, "box" | "clock" | "log"> {
   readonly version: string;
   readonly engine: Engine;
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -29,8 +27,6 @@ export interface BoxesServiceParts {
   /** Says whether this box holds data that joining a cluster would erase. */
   readonly isInUse: () => boolean;
   readonly zone: string;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** Creates the service behind the API's routes for the cluster. */

@@ -15,14 +15,13 @@ import {
   startVoter,
   storeFeed,
 } from "#cluster/index.ts";
-import type { Config } from "#config/index.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { defined } from "#domain/defined.ts";
 import { sumBy } from "#domain/sum.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { Fault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import { keys, type Meta } from "#state/storage/keys.ts";
 import { startCommandRouting } from "./command-routing.ts";
 import type { ClusterAccess, Engine, Link } from "./engine.ts";
@@ -35,9 +34,7 @@ import { RefusedBoxes } from "./membership/refused-boxes.ts";
 import type { Standing } from "./returning/standing.ts";
 import { buildEtcdMember } from "./voters/etcd-member.ts";
 
-export interface ClusteredParts {
-  readonly data: string;
-  readonly config: Config;
+export interface ClusteredParts extends Pick<BoxBasics, "data" | "config" | "clock" | "log" | "shutdown"> {
   readonly version: string;
   readonly place: StoredRole;
   readonly identity: NodeIdentity;
@@ -47,9 +44,6 @@ export interface ClusteredParts {
   readonly erasuresWait: boolean;
   /** Path of the etcd binary; needed only on a voter. */
   readonly etcd?: string;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
   readonly kill: (pid: number) => void;
 }
 

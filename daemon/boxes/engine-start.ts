@@ -2,15 +2,14 @@
 import { join } from "node:path";
 import type { Accounting } from "#accounting.ts";
 import { findEtcd, openProjectionFile, restoreEngine, type SigningTools } from "#cluster/index.ts";
-import { type Config, readEnvironment } from "#config/index.ts";
+import { readEnvironment } from "#config/index.ts";
 import { defined } from "#domain/defined.ts";
 import type { BoxId } from "#domain/ids.ts";
-import { type Clock, dateOf } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
+import { dateOf } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Random } from "#runtime/random.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "#settings/layered-settings.ts";
 import { createBoxesService } from "./boxes-service.ts";
 import type { Cluster } from "./cluster.ts";
@@ -42,14 +41,8 @@ import { startLocalVoter } from "./voters/first-voter.ts";
 import { startVoterDuties } from "./voters/voter-duties.ts";
 import { serveRoleChange, serveVoterRoutes } from "./voters/voter-service.ts";
 
-interface Parts {
-  readonly data: string;
-  readonly config: Config;
+interface Parts extends Pick<BoxBasics, "data" | "config" | "clock" | "random" | "log" | "shutdown"> {
   readonly version: string;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
 }
 
 export interface EngineParts extends Parts {

@@ -13,17 +13,13 @@ import { type Money, money, zero } from "#domain/money/money.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { haltOf, type Offline, offlinePolicy, openOffline } from "#offline/index.ts";
 import type { Spool } from "#printing/spool/spool.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { Fault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { Decide, Engine, Propose } from "./engine.ts";
 import type { TitleTexts } from "./keys/title-encryption.ts";
 import { findOwnShutOut } from "./returning/shut-out.ts";
 
-interface Parts {
-  readonly data: string;
-  readonly box: BoxId;
+interface Parts extends Pick<BoxBasics, "data" | "box" | "clock" | "log" | "shutdown"> {
   readonly config: Pick<Config, "cutOff">;
   readonly engine: Engine;
   /**
@@ -33,10 +29,7 @@ interface Parts {
   readonly texts: TitleTexts;
   readonly propose: Propose;
   readonly decide: Decide;
-  readonly clock: Clock;
   readonly today: () => number;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
   /** Called when a disk error hits the journal; the box must then shut down. */
   readonly failed: (error: Error) => void;
 }

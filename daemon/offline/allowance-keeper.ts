@@ -8,15 +8,13 @@ import {
   computeAllowanceIncrease,
   outstandingAllowance,
 } from "#domain/boxes/offline-allowance.ts";
-import { type AccountId, type BoxId, isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
+import { type AccountId, isUserAccount, ownerOf, type UserId } from "#domain/ids.ts";
 import type { Hold } from "#domain/jobs/charges/reservation.ts";
 import { isBudgetAccount, toBudgetName } from "#domain/limits/purse.ts";
 import { isQuotaAccount } from "#domain/limits/quota.ts";
 import { type Account, availableCredit } from "#domain/money/account.ts";
 import { listExpiredGrants, sumOfGrants } from "#domain/money/grant.ts";
 import { type Money, money, zero } from "#domain/money/money.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import {
   quotaAccountAt,
   quotaAccountOf,
@@ -29,22 +27,18 @@ import { readBudget, readPurse, readPurseOfAccount } from "#state/money/purse-fu
 import { type Key, keys, type RecordOf } from "#state/storage/keys.ts";
 import type { DatedReader } from "#state/storage/transaction-view.ts";
 import { BudgetUse, budgetUseWindowMs } from "./budget-use.ts";
-import { type Copy, type Online, type ReadText, readEpoch } from "./cluster-interface.ts";
+import { type ReadText, readEpoch } from "./cluster-interface.ts";
 import type { LocalCredit } from "./local-credit.ts";
 import type { LocalExecutor } from "./local-executor.ts";
 import type { Overlay } from "./overlay.ts";
+import type { OfflineParts } from "./parts.ts";
 
-export interface PresenceParts {
-  readonly box: BoxId;
-  readonly copy: Copy;
-  readonly online: Online;
+export interface PresenceParts extends Pick<OfflineParts, "box" | "copy" | "online" | "clock" | "log"> {
   readonly overlay: Overlay;
   readonly localCredit: LocalCredit;
   readonly executor: LocalExecutor;
-  readonly clock: Clock;
   /** The time by which decisions count periods. */
   readonly today: () => number;
-  readonly log: Log;
   readonly idleMs: number;
   /**
    * Whether a voting box is reachable and the cluster has booked everything in this box's offline journal.

@@ -1,21 +1,12 @@
 // Uploads the offline journal to the cluster, in order and in batches, as soon as a voting box answers. The
 // upload is retried until then, so it also detects the end of an outage.
-import type { BoxId } from "#domain/ids.ts";
 import { isRefusal, isStoreLimitRefusal, type Refusal } from "#domain/refusal.ts";
-import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
-import type { DrainPosition, JournalEntry, JournalFact } from "#state/journal.ts";
-import type { Online } from "./cluster-interface.ts";
-import type { Holdings } from "./holdings.ts";
-import type { Journal } from "./journal.ts";
+import type { DrainPosition, JournalEntry } from "#state/journal.ts";
+import type { OfflineParts } from "./parts.ts";
 
-export interface JournalDrainParts {
-  readonly box: BoxId;
-  readonly online: Online;
-  readonly journal: Journal<JournalFact, Holdings>;
-  readonly clock: Clock;
-  readonly log: Log;
+export interface JournalDrainParts
+  extends Pick<OfflineParts, "box" | "online" | "journal" | "clock" | "log"> {
   /**
    * Called when the connection to the cluster is lost, when the cluster has booked the whole offline journal,
    * or when the journal is locked because it is damaged or disagrees with the cluster.

@@ -1,31 +1,26 @@
 // Executes commands in order while the box is cut off from the cluster. Each command is answered once its
 // journal entry is on disk. Queued commands share one disk flush.
-import type { AccountId, BoxId } from "#domain/ids.ts";
-import type { Job } from "#domain/jobs/job.ts";
+import type { AccountId } from "#domain/ids.ts";
 import { type Money, money } from "#domain/money/money.ts";
 import { refuse } from "#domain/refusal.ts";
 import type { Clock } from "#runtime/clock.ts";
 import type { Command, Outcome } from "#state/commands.ts";
 import type { JournalEntry, JournalFact } from "#state/journal.ts";
-import { type Copy, type Decide, readEpoch } from "./cluster-interface.ts";
+import { type Copy, readEpoch } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
 import { type ChainPosition, chainEntries } from "./journal-lines.ts";
-import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
-import { decideOffline } from "./local-decision.ts";
+import type { LocalHoldings } from "./local-credit.ts";
+import { type DecisionContext, decideOffline } from "./local-decision.ts";
 import { OfflineOverdraft } from "./overdraft-usage.ts";
 import type { Overlay } from "./overlay.ts";
 
-export interface LocalExecutorParts {
-  readonly box: BoxId;
+export interface LocalExecutorParts
+  extends Pick<DecisionContext, "box" | "decide" | "localCredit" | "isHere" | "isCopied"> {
   readonly copy: Copy;
-  readonly decide: Decide;
   readonly clock: Pick<Clock, "now">;
   readonly journal: Journal<JournalFact, Holdings>;
   readonly overlay: Overlay;
-  readonly localCredit: LocalCredit;
-  readonly isHere: (job: Job) => boolean;
-  readonly isCopied: (job: Job) => boolean;
   /** Called with entries once they are durable, before their commands are answered. */
   readonly wrote: (entries: readonly JournalEntry[]) => void;
 }

@@ -1,16 +1,10 @@
 // What a box needs to send a command that may lack credit or pages which are lent to boxes.
-import type { AccountId, BoxId } from "#domain/ids.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Copy, Decide, Online } from "./cluster-interface.ts";
+import type { AccountId } from "#domain/ids.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";
+import type { OfflineParts } from "./parts.ts";
 
-export interface ReservingParts {
-  readonly box: BoxId;
-  readonly copy: Copy;
-  readonly decide: Decide;
-  readonly online: Online;
-  readonly clock: Clock;
+export interface ReservingParts extends Pick<OfflineParts, "box" | "copy" | "decide" | "online" | "clock"> {
   readonly overlay: Overlay;
   readonly localCredit: LocalCredit;
   readonly own: () => LocalHoldings;

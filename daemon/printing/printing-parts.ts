@@ -2,23 +2,16 @@
 
 import type { Accounting } from "#accounting.ts";
 import type { Books } from "#books/index.ts";
-import type { Config } from "#config/index.ts";
-import type { BoxId } from "#domain/ids.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Secrets } from "#runtime/crypto/secrets.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import type { RecordSecurityEvent } from "#runtime/logs/security-events.ts";
 import type { Guard } from "#runtime/outgoing/address-guard.ts";
-import type { Random } from "#runtime/random.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { HoldTimesDeps } from "./jobs/held-time-counter.ts";
 import type { DocumentPeers, DocumentsDeps } from "./jobs/remote-documents.ts";
 
-export interface PrintingParts {
+export interface PrintingParts extends BoxBasics {
   /** The place's time zone. */
   readonly zone: string;
-  readonly box: BoxId;
-  readonly config: Config;
   readonly accounting: Accounting;
   readonly guard: Guard;
   /** Access to the other boxes; absent if this box works alone. */
@@ -35,11 +28,7 @@ export interface PrintingParts {
       follow(changed: () => void): () => void;
     };
   };
-  readonly clock: Clock;
-  readonly log: Log;
   readonly recordSecurityEvent: RecordSecurityEvent;
-  readonly shutdown: Shutdown;
-  readonly data: string;
   readonly books: Pick<Books, "findJob" | "highestNumber">;
   readonly boxKey: Uint8Array;
   readonly verifySecret: Secrets["verifySecret"];
@@ -47,6 +36,5 @@ export interface PrintingParts {
   readonly mac: Secrets["mac"];
   /** Lists the cluster's voting boxes, which hold the ledger. Set only on a box that has no ledger itself. */
   readonly voters?: () => readonly string[];
-  readonly random: Random;
   readonly time: HoldTimesDeps["time"];
 }

@@ -1,16 +1,11 @@
 // The periodic work of printing.
 
-import type { Accounting } from "#accounting.ts";
-import type { Config } from "#config/index.ts";
-import type { BoxId, JobId } from "#domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
 import type { Job } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { hourMs } from "#domain/time-units.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { Arrivals } from "./jobs/accepted-jobs.ts";
 import type { Recovery } from "./jobs/crash-recovery.ts";
 import type { DocumentReplicas } from "./jobs/document-replicas.ts";
@@ -20,16 +15,10 @@ import { createRetention, type Retention } from "./jobs/job-expiry.ts";
 import { findLivePart } from "./jobs/live-part.ts";
 import type { Releases } from "./jobs/release.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
+import type { PrintingParts } from "./printing-parts.ts";
 import type { Spool } from "./spool/spool.ts";
 
-interface UpkeepParts {
-  readonly box: BoxId;
-  readonly config: Config;
-  readonly accounting: Accounting;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
-}
+type UpkeepParts = Pick<PrintingParts, "box" | "config" | "accounting" | "clock" | "log" | "shutdown">;
 
 interface PrintingServices {
   readonly spool: Spool;

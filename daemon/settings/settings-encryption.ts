@@ -1,18 +1,14 @@
 // Encrypts the secrets that an old release left readable in a box's settings file and in its other own files.
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
+
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { BoxSettings } from "./layered-settings.ts";
 
 const checkEveryMs = 10_000;
 
-interface EncryptionCore {
+interface EncryptionCore extends Pick<BoxBasics, "clock" | "log" | "shutdown"> {
   readonly isDataOlder: boolean;
   readonly settings: BoxSettings;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
 }
 
 /**

@@ -15,12 +15,12 @@ import { LedgerRepair } from "#boxes/ledger/ledger-repair.ts";
 import { startLedgerReplication } from "#boxes/ledger/ledger-replication-timer.ts";
 import { createCutOffStatus, type EngineAccess, openEngineAccess } from "#boxes/offline-adapter.ts";
 import { followOtherClocks } from "#boxes/other-clocks.ts";
-import type { Config } from "#config/index.ts";
 import type { StartupCore } from "#core.ts";
-import type { BoxId, UserId } from "#domain/ids.ts";
+import type { UserId } from "#domain/ids.ts";
 import type { BudgetOwner } from "#domain/limits/purse.ts";
 import about from "#package.json" with { type: "json" };
 import { enginesOf, findConversionTools } from "#printing/documents/convert/installed-converters.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { type ClockWatch, type MachineTime, watchClock } from "#runtime/clock-watch.ts";
 import type { HashCost } from "#runtime/crypto/password-hashing.ts";
@@ -200,22 +200,20 @@ function watchAssertions(log: Log): Pick<StartupCore, "brokenAssertions"> & Pick
   return { brokenAssertions, onBug };
 }
 
-interface LedgerParts extends OpenedLedger, Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart"> {
+interface LedgerParts
+  extends OpenedLedger,
+    Pick<CoreParts, "decideOnKeys" | "newId" | "clock" | "restart">,
+    Pick<BoxBasics, "data" | "box" | "config" | "log" | "shutdown"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly texts: TitleTexts;
   readonly secrecy: Secrecy;
   readonly isClockRight: () => boolean;
   readonly onBug: (bug: Error) => void;
   readonly time: ClockWatch;
-  readonly data: string;
   readonly isDataOlder: boolean;
   readonly failed: (error: Error) => void;
-  readonly box: BoxId;
-  readonly config: Config;
   /** Fingerprints of the keys under which users' secrets are stored. */
   readonly keys: Readonly<Record<string, string>>;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
 }
 
 /** Starts command processing and the copying of the resulting rows into the ledger. */

@@ -14,27 +14,23 @@ import {
   serialOf,
 } from "#cluster/index.ts";
 import type { Config } from "#config/index.ts";
-import type { BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { offlinePolicy } from "#offline/index.ts";
-import type { Log } from "#runtime/logs/log.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import type { ClusterAccess } from "../engine.ts";
 import type { OwnAddress } from "../finding/own-address.ts";
 import { issueCertificate } from "../voters/voter-service.ts";
 import { readFormerIdentity, removeFormerIdentity, replaceIdentity } from "./identity-files.ts";
 
-export interface RenewalParts {
-  readonly data: string;
-  readonly box: BoxId;
+export interface RenewalParts extends Pick<BoxBasics, "data" | "box" | "log"> {
   readonly version: string;
   readonly config: Pick<Config, "box" | "cutOff" | "receipts" | "terminals">;
   /** Fingerprints of the keys that protect users' secrets, by file name. */
   readonly keys: Readonly<Record<string, string>>;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly tools: SigningTools;
-  readonly log: Log;
 }
 
 type CertificateFacts = Pick<ClusterAccess, "place" | "identity"> & {

@@ -3,24 +3,17 @@
 import type { BoxAccounting } from "#accounting.ts";
 import type { Books } from "#books/index.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "#cluster/index.ts";
-import type { BoxId } from "#domain/ids.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { isFault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { ClusterBooks } from "#upkeep/maintenance.ts";
 import type { Engine } from "../engine.ts";
 import { ackIntervalMs, LedgerReplication } from "./ledger-replication.ts";
 
-interface Parts {
+interface Parts extends Pick<BoxBasics, "box" | "clock" | "log" | "shutdown"> {
   readonly engine: Engine;
-  readonly box: BoxId;
   readonly books: Books;
   readonly accounting: BoxAccounting;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
   /**
    * This module sets `isKnown`. It tells whether this box's ledger has all rows that were already removed
    * from the store's outbox.

@@ -20,15 +20,13 @@ import {
   secretBytes,
   signCertificate,
 } from "#cluster/index.ts";
-import type { Config } from "#config/index.ts";
 import type { BoxRecord, BoxRole } from "#domain/boxes/box.ts";
 import { joinTokenMs } from "#domain/boxes/join-token.ts";
-import type { BoxId } from "#domain/ids.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { isFault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import { createSerialQueue } from "#runtime/serial-queue.ts";
 import { ownFeatureLevel } from "#state/feature-levels.ts";
 import type { ClusterAccess } from "../engine.ts";
@@ -65,11 +63,8 @@ export interface MembershipChanges {
   become(role: BoxRole): Promise<Refusal | undefined>;
 }
 
-export interface MembershipChangesParts {
-  readonly data: string;
-  readonly box: BoxId;
+export interface MembershipChangesParts extends Pick<BoxBasics, "data" | "box" | "config" | "log"> {
   readonly version: string;
-  readonly config: Config;
   /** Absent on a standalone box. */
   readonly clustered?: ClusterAccess;
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -77,7 +72,6 @@ export interface MembershipChangesParts {
   readonly tools: SigningTools;
   readonly clock: Pick<Clock, "after" | "monotonic" | "sleep">;
   readonly newId: () => string;
-  readonly log: Log;
   readonly restart: () => void;
   /** Renames this box to the name that the cluster gave it. */
   readonly rename: (name: string) => Promise<Refusal | undefined>;

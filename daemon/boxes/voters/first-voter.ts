@@ -1,20 +1,14 @@
 // Starts a temporary etcd on this box, for start-up steps that need the store before the box is running.
 import { startVoter } from "#cluster/index.ts";
-import type { Config } from "#config/index.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { Fault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import type { StoredRole } from "../membership/box-role.ts";
 import type { VoterStore } from "../membership/role-transition.ts";
 import { buildEtcdMember } from "./etcd-member.ts";
 
-interface Parts {
-  readonly data: string;
-  readonly config: Config;
+interface Parts extends Pick<BoxBasics, "data" | "config" | "clock" | "log"> {
   /** Path of the etcd binary. */
   readonly etcd: string | undefined;
-  readonly clock: Clock;
-  readonly log: Log;
   readonly kill: (pid: number) => void;
 }
 

@@ -1,26 +1,20 @@
 // Periodic cluster maintenance. Of the voting boxes, only the one whose etcd is currently the leader performs
 // it.
 import type { Accounting } from "#accounting.ts";
-import type { BoxId } from "#domain/ids.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import type { ClusterAccess } from "../engine.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
 import { expelFormerVoters, freeCreditOfRemovedBoxes, handOverPosts } from "../membership/removed-boxes.ts";
 import { createStoreUpkeep } from "./store-upkeep.ts";
 import { createVoterReplacement } from "./voter-replacement.ts";
 
-interface Parts {
-  readonly box: BoxId;
+interface Parts extends Pick<BoxBasics, "box" | "clock" | "log" | "shutdown"> {
   readonly accounting: Accounting;
   readonly clustered: ClusterAccess;
   readonly decides: () => boolean;
   readonly moves: MembershipChanges;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
 }
 
 const recoveryCheckIntervalMs = 2_000;

@@ -4,7 +4,7 @@
 // printed. Pages proven to have printed are charged, and the rest is listed for an administrator.
 import type { Accounting } from "#accounting.ts";
 import { defined } from "#domain/defined.ts";
-import type { BoxId, JobId, ReservationId } from "#domain/ids.ts";
+import type { JobId, ReservationId } from "#domain/ids.ts";
 import { type Evidence, type Stop, withStop } from "#domain/jobs/charges/page-count-evidence.ts";
 import type { Reservation } from "#domain/jobs/charges/reservation.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
@@ -12,16 +12,15 @@ import type { Actor } from "#domain/money/ledger.ts";
 import { money, zero } from "#domain/money/money.ts";
 import { isRefusal, refuse } from "#domain/refusal.ts";
 import { totalAmount } from "#domain/sum.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { isFault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 import { tellOfConfirmedJob } from "./refused-release.ts";
 import type { Releases } from "./release.ts";
 import { ReservationClosed } from "./settlements.ts";
 
-export interface RecoveryDeps {
+export interface RecoveryDeps extends Pick<BoxBasics, "clock" | "log" | "box"> {
   readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: {
     deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>;
@@ -29,9 +28,6 @@ export interface RecoveryDeps {
   };
   readonly releases: Pick<Releases, "knows" | "settle">;
   readonly recall: Recall;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly box: BoxId;
 }
 
 /**

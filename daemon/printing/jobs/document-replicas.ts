@@ -9,8 +9,7 @@ import { isHeld, type Job } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import type { Actor } from "#domain/money/ledger.ts";
 import { isRefusal } from "#domain/refusal.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import { runEvery, type ScheduledTask } from "#runtime/periodic-tasks.ts";
 import type { Spool } from "../spool/spool.ts";
@@ -21,8 +20,7 @@ import {
   type RemoteDocuments,
 } from "./remote-documents.ts";
 
-export interface DocumentReplicasDeps {
-  readonly box: BoxId;
+export interface DocumentReplicasDeps extends Pick<BoxBasics, "box" | "clock" | "log"> {
   readonly peers: DocumentPeers;
   readonly documents: Pick<RemoteDocuments, "take" | "offered">;
   readonly spool: Pick<Spool, "has" | "usage">;
@@ -35,8 +33,6 @@ export interface DocumentReplicasDeps {
    * clients.
    */
   readonly maxBytes: number;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const peerPath = "keep";

@@ -3,15 +3,14 @@
 // replicated state (`markRecorded`). Clients can already see a fresh job, and after a restart `recover` finds
 // it in the spool.
 
-import type { BoxId, JobId } from "#domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import { type Job, type JobDocument, spoolLimitKeyOf, toHeldJob } from "#domain/jobs/job.ts";
 import { type JobReason, phaseOf } from "#domain/jobs/job-phase.ts";
 import { isRefusal, type Refusal, refuse } from "#domain/refusal.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { Fault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
-import { type Random, uuidv7 } from "#runtime/random.ts";
+import { uuidv7 } from "#runtime/random.ts";
 import type { SentDocuments } from "../documents/banner-pages.ts";
 import { type DocumentStream, peek } from "../documents/document-stream.ts";
 import type { Spool, SpoolFile } from "../spool/spool.ts";
@@ -27,13 +26,11 @@ import {
 import { SlotLimiter } from "./slot-limiter.ts";
 import { buildJob, type Submission } from "./submission.ts";
 
-export interface IntakeDeps extends Pick<StorageDeps, "arriving"> {
+export interface IntakeDeps
+  extends Pick<StorageDeps, "arriving">,
+    Pick<BoxBasics, "clock" | "random" | "box" | "log"> {
   readonly spool: Pick<Spool, "nextNumber" | "create" | "createDurable" | "header" | "ids" | "destroy"> &
     Partial<Pick<Spool, "copyPicture">>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly box: BoxId;
-  readonly log: Log;
   readonly limits?: Partial<IntakeLimits>;
   /**
    * Called for each job once its bytes are durable, or when it is found in the spool at start. Must not throw

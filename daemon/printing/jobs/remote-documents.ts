@@ -11,9 +11,8 @@ import { type Job, printedFileOf } from "#domain/jobs/job.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "#runtime/bounded-queue.ts";
-import type { Clock } from "#runtime/clock.ts";
+import type { BoxBasics } from "#runtime/box-basics.ts";
 import { Fault, isFault } from "#runtime/faults.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import { readBodyText } from "#runtime/network/whole-body.ts";
 import type { AwayBox } from "#words/away.ts";
 import type { Spool } from "../spool/spool.ts";
@@ -49,15 +48,12 @@ export interface DocumentPeers {
   ): Promise<{ readonly body: AsyncIterable<Uint8Array> }>;
 }
 
-export interface DocumentsDeps {
-  readonly box: BoxId;
+export interface DocumentsDeps extends Pick<BoxBasics, "box" | "clock" | "log"> {
   readonly peers: DocumentPeers;
   readonly spool: Pick<Spool, "read" | "header" | "has" | "create" | "destroy" | "handed">;
   readonly accounting: Pick<Accounting, "query">;
   /** Whether another box responded when it was last contacted; undefined if it has not been contacted yet. */
   readonly seen: (box: BoxId) => PeerStatus | undefined;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 export interface PeerStatus {

@@ -1,29 +1,18 @@
 // Recovers or destroys the documents that were left in the spool when the box last stopped.
-import type { Accounting } from "#accounting.ts";
-import type { Books } from "#books/index.ts";
-import type { BoxId, JobId } from "#domain/ids.ts";
+import type { JobId } from "#domain/ids.ts";
 import { firstPartOf } from "#domain/jobs/job-parts.ts";
-import type { Clock } from "#runtime/clock.ts";
-import type { Log } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
-import type { Shutdown } from "#runtime/shutdown.ts";
 import { sweepScratch } from "../documents/convert/encrypted-temp-file.ts";
+import type { PrintingParts } from "../printing-parts.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake, LeftoverState } from "./intake.ts";
 import { findLivePart } from "./live-part.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 
-interface SpoolRecoveryDeps {
-  readonly data: string;
-  readonly box: BoxId;
-  readonly accounting: Accounting;
-  readonly books: Pick<Books, "findJob" | "highestNumber">;
-  /** Lists the boxes that store the ledger. Provided only if this box has no ledger of its own. */
-  readonly voters?: () => readonly string[];
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
-}
+type SpoolRecoveryDeps = Pick<
+  PrintingParts,
+  "data" | "box" | "accounting" | "books" | "voters" | "clock" | "log" | "shutdown"
+>;
 
 const retryIntervalMs = 10_000;
 
