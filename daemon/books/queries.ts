@@ -17,7 +17,7 @@ import {
 } from "#domain/ids.ts";
 import { latePagesIdOf } from "#domain/jobs/job-parts.ts";
 import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "#domain/money/ledger.ts";
-import type { JobFacts } from "#domain/reports/report.ts";
+import type { JobFacts, ReportSums } from "#domain/reports/report.ts";
 import { type SavingFilter, savingCauses } from "#domain/reports/saving.ts";
 import { splitSearchWords } from "#domain/search-text.ts";
 import { sumBy } from "#domain/sum.ts";
@@ -362,14 +362,9 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
   });
 }
 
-export interface UserUsage {
-  readonly jobs: number;
-  /** Black-and-white impressions. */
-  readonly mono: number;
-  readonly color: number;
+export interface UserUsage extends Pick<ReportSums, "jobs" | "mono" | "color" | "sheets"> {
   /** Impressions by service: print, copy, scan or fax. */
   readonly services: Readonly<Record<Service, number>>;
-  readonly sheets: number;
   /** Charges minus refunds. */
   readonly charged: number;
 }

@@ -27,13 +27,16 @@ import { deriveSnmpUser } from "./printers/snmp/user.ts";
 import type { PrintingParts } from "./printing-parts.ts";
 import type { Spool } from "./spool/spool.ts";
 
-interface PrinterServices {
+export interface PrinterServices {
+  /** Present only if the settings enable simulated devices. */
   readonly simulated?: SimulatedPrinters;
   readonly pages: PageCounts;
+  /** Checks which addresses printers may have. It gets this box's own ports once the box is listening. */
   readonly guard: Guard;
   readonly monitor: PrinterMonitor;
   readonly conversion: Conversion;
   readonly delivery: Delivery;
+  /** Names who follows the exchange of every print from now on. */
   readonly watchPrints: (watch: WatchPrint) => void;
 }
 

@@ -8,7 +8,6 @@ import type { JobId } from "#domain/ids.ts";
 import type { DocumentFormat } from "#domain/jobs/document.ts";
 import type { FileDigest, Job } from "#domain/jobs/job.ts";
 import { refuse } from "#domain/refusal.ts";
-import type { Guard } from "#runtime/outgoing/address-guard.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
 import type { AwayBox } from "#words/away.ts";
 import { keepLargePdfsOnDisk } from "./documents/convert/convert-at-release.ts";
@@ -36,29 +35,18 @@ import { Stops, type StopsDeps } from "./jobs/stop-printing.ts";
 import { UnconfirmedPrints } from "./jobs/unconfirmed-prints.ts";
 import { PendingJobDeletions } from "./jobs/undoable-deletion.ts";
 import { refuseWithoutCode } from "./printers/accounting-codes.ts";
-import type { SimulatedPrinters } from "./printers/drivers/simulated.ts";
-import type { PageCounts } from "./printers/hourly-counter-log.ts";
-import type { WatchPrint } from "./printers/print-watcher.ts";
-import type { PrinterMonitor } from "./printers/printer-monitor.ts";
 import type { PrintingParts } from "./printing-parts.ts";
 import { startUpkeep } from "./printing-timers.ts";
 import { Spool, type SpoolLimits } from "./spool/spool.ts";
-import { madeFor, startPrinters } from "./start-printers.ts";
+import { madeFor, type PrinterServices, startPrinters } from "./start-printers.ts";
 
-export interface Printing extends UnreadableDocuments {
+export interface Printing extends UnreadableDocuments, Omit<PrinterServices, "conversion"> {
   readonly spool: Spool;
   readonly intake: Intake;
   readonly arrivals: Arrivals;
   readonly releases: Releases;
   readonly pools: Pools;
   readonly windows: SmallWindows;
-  readonly monitor: PrinterMonitor;
-  /** Checks which addresses printers may have. It gets this box's own ports once the box is listening. */
-  readonly guard: Guard;
-  readonly delivery: Delivery;
-  /** Names who follows the exchange of every print from now on. */
-  readonly watchPrints: (watch: WatchPrint) => void;
-  readonly pages: PageCounts;
   /** Document formats that this box can inspect, and print directly or convert for its printers. */
   readonly reads: readonly DocumentFormat[];
   readonly picture: Inspection["picture"];
@@ -79,8 +67,6 @@ export interface Printing extends UnreadableDocuments {
    * a function that unsubscribes.
    */
   readonly follow: (changed: () => void) => () => void;
-  /** Present only if the settings enable simulated devices. */
-  readonly simulated?: SimulatedPrinters;
   readonly pagePictures: PagePictures;
   /** Holds back document inspection, so that it does not take CPU time from arriving jobs. */
   readonly giveWay: () => () => void;

@@ -9,10 +9,8 @@ import type { Money } from "#domain/money/money.ts";
 import type { ActivityChoice } from "#domain/people/organisational-unit.ts";
 import type { CopierSessionTotals } from "#domain/printers/copier.ts";
 import type { Refusal } from "#domain/refusal.ts";
-import type { Message } from "#domain/reports/user-notification.ts";
 import type { Progress } from "#printing/printers/drivers/driver-interface.ts";
 import type { SettlementAnswer } from "#state/decide/jobs/settle.ts";
-import type { CreditView } from "#state/queries/money/credit.ts";
 import type { ActivityOwner, ActivitySearch } from "./activity-search.ts";
 import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type {
@@ -24,7 +22,7 @@ import type {
   PriceQuery,
   UserSession,
 } from "./job-selection.ts";
-import type { PayerQuestion, Payers } from "./payer-choice.ts";
+import type { PayerQuestion } from "./payer-choice.ts";
 import type { Touch } from "./touch.ts";
 import type { TypedVouchers, WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up/walk-up-states.ts";
 
@@ -301,27 +299,17 @@ export type Input =
   | { readonly name: "buyer"; readonly id: number; readonly person: Person; readonly paid: Money }
   | { readonly name: "sold"; readonly id: number; readonly login: string; readonly credit: Money }
   | { readonly name: "pin-right"; readonly id: number }
-  | {
+  | ({
       readonly name: "listed";
       readonly id: number;
       readonly jobs: readonly ListedJob[];
-      /** Queues whose documents a card tap prints automatically, unless the user's own setting differs. */
-      readonly automatic?: readonly QueueName[];
-      readonly userCredit?: CreditView;
-      /** Set if this terminal takes bank card payments. */
-      readonly cards?: true;
       readonly hasCopier?: true;
       /** Set if an empty list does not open the copier. */
       readonly keepsCopierShut?: true;
-      /**
-       * Set if the adjacent copier unlocks only after the user chooses an activity (an organisational unit to
-       * charge).
-       */
-      readonly asksCopies?: true;
-      readonly payers?: Payers;
-      readonly kept?: UserSession["kept"];
-      readonly messages?: readonly Message[];
-    }
+    } & Pick<
+      UserSession,
+      "automatic" | "userCredit" | "cards" | "asksCopies" | "payers" | "kept" | "messages"
+    >)
   | {
       readonly name: "priced";
       readonly id: number;

@@ -2,15 +2,11 @@
 import type { UserId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import { type ExplainedPaper, toExplainedPaper } from "#domain/printers/unexplained-pages.ts";
+import type { ReportSums } from "#domain/reports/report.ts";
 import type { BooksFile } from "../ledger-database.ts";
 import { buildPagesSql, sumCharges } from "./charge-sums.ts";
 
-export interface Takings {
-  /** Number of jobs that printed at least one impression. */
-  readonly jobs: number;
-  /** Black-and-white impressions. */
-  readonly mono: number;
-  readonly color: number;
+export interface Takings extends Pick<ReportSums, "jobs" | "mono" | "color"> {
   /** Charges minus the period's refunds; can be negative. */
   readonly charged: number;
 }

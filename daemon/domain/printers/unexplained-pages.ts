@@ -14,6 +14,7 @@ import {
   type JobPaper,
   maxCounterLagMs,
 } from "./lifetime-counter.ts";
+import type { LifeCount } from "./printing.ts";
 
 /** How far a printer's lifetime page counter advanced between two readings. Times are in ms since 1970. */
 export interface CountedInterval {
@@ -35,11 +36,7 @@ export interface CountedPages {
    */
   readonly moves?: readonly CountedInterval[];
   /** The latest reading of the counter. */
-  readonly last?: {
-    readonly unit: "impressions" | "sheets";
-    readonly count: number;
-    readonly color?: number;
-  };
+  readonly last?: LifeCount;
   /** When the counter was first read; absent if that was long ago. */
   readonly watchedSince?: number;
 }

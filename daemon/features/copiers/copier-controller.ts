@@ -3,11 +3,11 @@
 
 import { defined } from "#domain/defined.ts";
 import type { UserId } from "#domain/ids.ts";
-import type { Purse } from "#domain/limits/purse.ts";
 import { money } from "#domain/money/money.ts";
 import { type CopierFunction, controlOf, pagesHeldBack, pagesPerA3Of } from "#domain/printers/copier.ts";
 import { isRefusal } from "#domain/refusal.ts";
 import { finishInTurns } from "#runtime/event-loop.ts";
+import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
@@ -29,15 +29,6 @@ import { filterCopyingSessions, filterUnsettledSessions, maxPageGapMs } from "./
 import { computeSlice, SliceKeeper } from "./slice-keeper.ts";
 import { updateStall } from "./stalls.ts";
 import { StopDetector } from "./stop-detector.ts";
-
-/** A handle for controlling the session of a user who is signed in at a copier. */
-export interface CopierSessionHandle {
-  /** Charges all further copies to this activity (a project or cost centre). */
-  copyFor(activity: string): void;
-  /** Lets this purse pay for all further copies. */
-  payBy(purse: Purse): void;
-  end(): void;
-}
 
 export interface CopierPointParts extends StandingParts {
   /** Says whether the same machine is printing a job now. */
@@ -143,7 +134,7 @@ export class CopierPoint {
   }
 
   /** Starts a session and unlocks the copier for a user who signed in at its terminal. */
-  visit(visitor: CopierUser): CopierSessionHandle {
+  visit(visitor: CopierUser): OpenCopier {
     const since = this.#parts.clock.now();
     const session: ActiveSession = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
     this.#session = session;

@@ -24,8 +24,9 @@ import type { SnmpDeps } from "#printing/printers/snmp/connection.ts";
 import type { CopierMaker } from "#printing/printers/snmp/makers/maker-interface.ts";
 import { findMakerByName } from "#printing/printers/snmp/makers/registry.ts";
 import type { Query } from "#state/queries.ts";
+import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
-import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
+import { CopierPoint, type CopierPointParts } from "./copier-controller.ts";
 import { CopierFile, type UnbookedPages } from "./copier-state-file.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
@@ -62,7 +63,7 @@ interface RunningCopier {
 interface TerminalSession {
   readonly terminal: TerminalName;
   readonly visitor: CopierUser;
-  readonly handles: Map<CopierName, CopierSessionHandle>;
+  readonly handles: Map<CopierName, OpenCopier>;
   activity?: string;
   purse?: Purse;
 }
@@ -115,7 +116,7 @@ export class Copiers {
   }
 
   /** Unlocks the copiers at a terminal for a user. Returns undefined if this box counts none of them. */
-  visit(terminal: TerminalName, visitor: CopierUser): CopierSessionHandle | undefined {
+  visit(terminal: TerminalName, visitor: CopierUser): OpenCopier | undefined {
     if (!this.isCountedAt(terminal)) return undefined;
     this.#parts.notePresence?.(visitor.user);
     const visit: TerminalSession = { terminal, visitor, handles: new Map() };

@@ -1,15 +1,14 @@
 // Generates the record of processing activities required by GDPR article 30, plus an impact assessment
 // template. Both are built from the current settings, so they mention only what this box does.
 import { closedUserRetentionDays, type Retention } from "#domain/people/personal-data-retention.ts";
-import { buildImpactAssessment } from "./impact-assessment.ts";
+import { type AssessedFacts, buildImpactAssessment } from "./impact-assessment.ts";
 import { type ComplianceDocument, type ComplianceSection, longPlaceholder } from "./paper.ts";
 
-export interface RegisterFacts {
+export interface RegisterFacts extends AssessedFacts {
   readonly organisation: string | undefined;
   readonly contact: string | undefined;
   readonly day: string;
   readonly people: number;
-  readonly boxes: number;
   /** The external systems that data comes from or goes to, each with its name and host. */
   readonly directories: readonly string[];
   readonly signInServices: readonly string[];
@@ -39,10 +38,7 @@ export interface RegisterFacts {
   readonly safePrinting: boolean;
   /** The names of the printing methods that are never encrypted. */
   readonly openWays: readonly string[];
-  readonly secondFactor: boolean;
   readonly cardAlone?: boolean;
-  /** True if every queue holds documents until their owner releases them. */
-  readonly alwaysHeld: boolean;
 }
 
 const formatCount = (n: number, unit: string): string => `${n} ${unit}${n > 1 ? "s" : ""}`;

@@ -14,6 +14,7 @@ import { printerTitles } from "#http/printer-titles.ts";
 import type { SecurityProof } from "#runtime/logs/security-events.ts";
 import { rememberSignedInBrowser, signInPageOrigin } from "./known-browsers.ts";
 import { askForSecondFactor, readSignInAnswer } from "./passkeys/sign-in-step.ts";
+import type { SignInProof } from "./remote-sign-in.ts";
 import type { Assertion } from "./routes/passkey-shapes.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";
@@ -29,19 +30,9 @@ const maxSessionsPerUser = 20;
  * The credentials of a sign-in: a password or an identity provider's response, and the answer of the second
  * factor.
  */
-interface SignInCredentials {
-  readonly password?: string;
-  /** The link of a slip, which this sign-in spends. */
-  readonly link?: string;
-  readonly token?: string;
-  /**
-   * A secret that proves that this browser is the one that delivered the identity provider's response to the
-   * box.
-   */
-  readonly proof?: string;
+interface SignInCredentials extends Pick<SignInProof, "password" | "link" | "token" | "proof" | "code"> {
   /** Identifies the stored record of the provider's response. */
   readonly signIn?: string;
-  readonly code?: string;
   readonly passkey?: Assertion;
 }
 

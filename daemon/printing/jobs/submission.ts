@@ -1,30 +1,29 @@
 // Types for a client's submission, and the job that is created from it.
 import { defined } from "#domain/defined.ts";
 import type { BoxId, JobId } from "#domain/ids.ts";
-import type { Ticket } from "#domain/jobs/document.ts";
-import type { HoldPeriod } from "#domain/jobs/hold-until.ts";
-import { type Job, type JobSource, pickCarriedFields, type Sender } from "#domain/jobs/job.ts";
+import { type Job, pickCarriedFields } from "#domain/jobs/job.ts";
 import type { Queue } from "#domain/printers/printing.ts";
 
 /** A client's request to print, without the document. */
-export interface Submission {
+export interface Submission
+  extends Pick<
+    Job,
+    | "sender"
+    | "title"
+    | "ticket"
+    | "heldByClient"
+    | "activity"
+    | "pin"
+    | "coverSheet"
+    | "partOf"
+    | "holdUntil"
+    | "source"
+  > {
   readonly queue: Queue;
-  readonly sender: Sender;
-  readonly title: string;
-  readonly ticket: Ticket;
-  readonly heldByClient: boolean;
-  readonly activity?: string;
-  /** The job's PIN, already hashed. */
-  readonly pin?: string;
-  readonly coverSheet?: true;
   /** The printed job that this one repeats. */
   readonly repeats?: Pick<Job, "coverMarking">;
   /** The job whose printed file is submitted. If that is a converted PDF, it is not inspected again. */
   readonly copyOf?: Pick<Job, "id" | "document">;
-  /** For the second or a later document of a client's job: the job created from the first document. */
-  readonly partOf?: JobId;
-  readonly holdUntil?: HoldPeriod;
-  readonly source?: JobSource;
   readonly userAgent?: string;
 }
 

@@ -27,7 +27,6 @@ import {
   type ExpectedPages,
   judgeEvidence,
   markDoubtfulZero,
-  type ReviewReason,
   type Verdict,
 } from "./page-count-evidence.ts";
 import {
@@ -39,9 +38,8 @@ import {
 } from "./price.ts";
 import type { QuotaHold, Reservation } from "./reservation.ts";
 
-export interface Settlement {
+export interface Settlement extends Verdict {
   readonly evidence: Evidence;
-  readonly impressions: number;
   readonly impressionsColor: number;
   readonly sheets: number;
   readonly lines: readonly PriceLine[];
@@ -54,12 +52,8 @@ export interface Settlement {
   readonly charges: readonly { readonly account: AccountId; readonly amount: Money }[];
   /** How much the print used of each quota in which an amount was reserved for it. */
   readonly used?: readonly { readonly account: AccountId; readonly amount: Money }[];
-  readonly verified: boolean;
-  /** True if nothing was printed; the job is then held again. */
-  readonly none: boolean;
   /** True if fewer sides were printed than reserved, or the printer did not complete the job. */
   readonly stopped: boolean;
-  readonly review?: ReviewReason;
   /**
    * The printer's page count. Set only if the printer got the driver's file unconverted and counted more
    * pages than were reserved.

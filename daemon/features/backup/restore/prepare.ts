@@ -2,6 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Books, openBooks, sortInAccountOrder } from "#books/index.ts";
+import type { RestoredBackup } from "#domain/boxes/backup.ts";
 import type { BoxRecord } from "#domain/boxes/box.ts";
 import { withDistinctNames } from "#domain/boxes/box-names.ts";
 import { defined } from "#domain/defined.ts";
@@ -31,21 +32,15 @@ import {
 import { BackupReader } from "./reader.ts";
 
 /** A summary of an unpacked backup. */
-export interface PreparedBackup {
+export interface PreparedBackup
+  extends Pick<RestoredBackup, "keys" | "rows" | "authority" | "awaited" | "replaces" | "lastAt"> {
   /** The paths that it replaces, relative to the data directory. */
   readonly places: readonly string[];
-  /** The backup's header, and in `authority` its signer's fingerprint. Older backups have neither. */
+  /** The backup's header. Absent in an older backup. */
   readonly about?: BackupHead;
-  readonly authority?: string;
   readonly box: BoxId;
   readonly boxName: string;
-  /** The names of the other boxes in the backup's cluster. */
-  readonly awaited: readonly string[];
-  /** The name of the box whose post this one takes. */
-  readonly replaces?: string;
   readonly currency: string;
-  readonly keys: number;
-  readonly rows: number;
   /** The number and hash that the last row had in the ledger of the box that made the backup. */
   readonly last?: { readonly seq: number; readonly hash: string };
   /**
@@ -53,8 +48,6 @@ export interface PreparedBackup {
    * backup was made.
    */
   readonly outbox: ReadonlySet<string>;
-  /** Time of the backup's last ledger row, in ms since 1970. */
-  readonly lastAt?: number;
   /** The number of users who are not closed. */
   readonly users: number;
   /** Whether an administrator could sign in to the console after the restore. */

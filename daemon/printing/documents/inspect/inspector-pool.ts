@@ -11,13 +11,19 @@ import type { Log } from "#runtime/logs/log.ts";
 import { createMemoryFault, isLargeNeed, memoryQueue } from "#runtime/memory-queue.ts";
 import { findProgram, findSandbox, type Sandbox } from "#runtime/sandbox.ts";
 import type { OfficePlace } from "../convert/converter-interface.ts";
-import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
+import { findPdfConverters } from "../convert/pdf-converters.ts";
 import type { StampOrder } from "../convert/watermarks/watermark-pdf.ts";
 import { createDocumentQueue } from "../document-queue.ts";
 import { estimateInspection, estimatePixels } from "../memory-needs.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
-import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
+import {
+  type InspectionTask,
+  type Inspector,
+  InspectorLost,
+  type InspectorOptions,
+  startInspector,
+} from "./inspector-process.ts";
 import type { PdfEngineName } from "./pdf/pdf-engine.ts";
 
 export interface InspectionOptions {
@@ -104,11 +110,7 @@ const builtInFormats: readonly DocumentFormat[] = [
 /** If an inspector dies, the document gets one more attempt, with the other PDF engine if there is one. */
 const maxAttempts = 2;
 
-interface InstalledTools {
-  readonly sandbox: Sandbox;
-  readonly pdftoppm: string | undefined;
-  readonly makers: PdfConverters;
-}
+type InstalledTools = Pick<InspectorOptions, "sandbox" | "pdftoppm" | "makers">;
 
 /** Creates the inspection service, with its queues and its pool of inspectors. */
 export function createInspection(options: InspectionOptions): Inspection {

@@ -5,12 +5,12 @@ import type { Accounting } from "#accounting.ts";
 import type { CopierName, PrinterName, TerminalName, UserId } from "#domain/ids.ts";
 import type { JobRow } from "#domain/money/ledger.ts";
 import type { Copier } from "#domain/printers/copier.ts";
-import type { CopierSessionHandle } from "#features/copiers/copier-controller.ts";
 import type { CopierRecord } from "#features/copiers/copier-state-file.ts";
 import { Copiers } from "#features/copiers/copiers.ts";
 import { systemClock } from "#runtime/clock.ts";
 import { Guard } from "#runtime/outgoing/address-guard.ts";
 import { systemRandom } from "#runtime/random.ts";
+import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { requestApi, startFurnishedApi } from "#test/daemon/http/api-fixture.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { startCopier } from "#test/fakes/copiers/copier.ts";
@@ -117,7 +117,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
     call: (method: string, path: string, body?: unknown) =>
       requestApi(it.web, method, `/api/v1/${path}`, { body }),
     /** Signs Ann in at the copier. */
-    async signIn(how: { readonly scansOnly?: true } = {}): Promise<CopierSessionHandle | undefined> {
+    async signIn(how: { readonly scansOnly?: true } = {}): Promise<OpenCopier | undefined> {
       let isBegun = false;
       const copied = (): void =>
         void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);

@@ -5,13 +5,14 @@ import { test } from "node:test";
 import type { CopierName, UserId } from "#domain/ids.ts";
 import { money } from "#domain/money/money.ts";
 import type { Copier, CopierTerms } from "#domain/printers/copier.ts";
-import { CopierPoint, type CopierSessionHandle } from "#features/copiers/copier-controller.ts";
+import { CopierPoint } from "#features/copiers/copier-controller.ts";
 import type { CopierFile, CopierRecord } from "#features/copiers/copier-state-file.ts";
 import type { Counts } from "#features/copiers/counts.ts";
 import type { CopierMeter } from "#features/copiers/meters/meter-interface.ts";
 import { createLog } from "#runtime/logs/log.ts";
 import { systemRandom } from "#runtime/random.ts";
 import type { Command } from "#state/commands.ts";
+import type { OpenCopier } from "#terminals/terminal-service-interface.ts";
 import { toPricedTerms } from "#test/daemon/state/printers/copier-fixtures.ts";
 import { ManualClock } from "#test/fakes/clock.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
@@ -155,7 +156,7 @@ async function simulateSessions(seed: number, isLocked: boolean, sessionCount: n
     let isOpen = !isLocked;
     // One in four does not wait when the terminal asks them to.
     const waits = chance(4) > 0;
-    let visited: CopierSessionHandle | undefined = now.point.visit({
+    let visited: OpenCopier | undefined = now.point.visit({
       user,
       copied: ({ obstacle }) => (isOpen = !(waits && obstacle === "busy")),
     });

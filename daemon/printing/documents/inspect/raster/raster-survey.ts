@@ -1,17 +1,9 @@
 // Summarises the resolutions, pixel types and duplex modes of a raster document's pages. These decide whether
 // a printer can take the document unchanged.
 import type { RasterFacts, Sides } from "#domain/jobs/document.ts";
-import type { PaperSize } from "#domain/jobs/paper/paper-size.ts";
+import type { RasterPage } from "./raster.ts";
 
-interface SurveyedPage {
-  readonly size: PaperSize;
-  readonly dpiX: number;
-  readonly dpiY: number;
-  readonly type: string;
-  readonly sides: Sides;
-  readonly copies: number;
-  readonly transform?: unknown;
-}
+type SurveyedPage = Pick<RasterPage, "size" | "dpiX" | "dpiY" | "type" | "sides" | "copies" | "transform">;
 
 /** Collects the headers and checksums of a raster's pages. */
 export class RasterSurvey {

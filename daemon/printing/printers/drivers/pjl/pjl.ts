@@ -4,6 +4,7 @@
 import type { Ticket } from "#domain/jobs/document.ts";
 import type { AccountingCode } from "#domain/printers/accounting-code.ts";
 import { pjlCodeCommands } from "../accounting-code.ts";
+import type { PrintOrder } from "../driver-interface.ts";
 import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { usualGrayCommand } from "./pjl-color.ts";
 import { buildOptionCommands } from "./pjl-options.ts";
@@ -50,15 +51,10 @@ const statusCommands = [
 /** Builds the commands that turn on unsolicited status, job and page messages. */
 export const buildStatusSubscription = (): string => `${wrapCommands(...statusCommands)}${uel}`;
 
-export interface PjlJob {
+export interface PjlJob
+  extends Pick<PrintOrder, "title" | "user" | "ticket" | "prefersBlack" | "format" | "accountingCode"> {
   /** The token at the start of the job's name, which identifies the messages about this job. */
   readonly token: string;
-  readonly title: string;
-  readonly user: string;
-  readonly ticket: Ticket;
-  readonly prefersBlack?: boolean;
-  readonly format: string;
-  readonly accountingCode?: AccountingCode;
 }
 
 /**
