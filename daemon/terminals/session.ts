@@ -47,6 +47,7 @@ import {
   sameCardMs,
   stopGiveUpMs,
   type TerminalSession,
+  withoutCountdown,
 } from "./states-and-timeouts.ts";
 import { payingMoves } from "./transitions/bank-card-transitions.ts";
 import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./transitions/card-sale-transitions.ts";
@@ -166,7 +167,7 @@ function handleCard(turn: Transition, number: string): ReturnType<typeof stepSes
 
 function signOut(turn: Transition): State {
   const { state } = turn.session;
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   return isSignedIn(current) ? turn.leave(current) : state;
 }
 
@@ -175,7 +176,7 @@ function signOut(turn: Transition): State {
  * with the person's own card, as from one wallet, or may be meant to pay.
  */
 function isNextPersonsCard({ session: { state, card }, now }: Transition): boolean {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   if (!isSignedIn(current) || current.visit.person.guest || current.name === "paying") return false;
   return !card || now - card.at >= sameCardMs;
 }
@@ -258,7 +259,7 @@ function applyTimeout(turn: Transition, before: State, next: State): State {
 const withoutTimer = ({ wakeAt: _, ...session }: TerminalSession): TerminalSession => session;
 
 function keepAlive(state: State, now: number): State {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   return isSignedIn(current) ? markActive(current, now) : state;
 }
 

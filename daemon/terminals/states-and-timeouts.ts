@@ -110,6 +110,10 @@ export type State =
   | SignedInState
   | { readonly name: "countdown"; readonly under: SignedInState; readonly until: number };
 
+/** Returns the state that a countdown covers, or the state itself. */
+export const withoutCountdown = (state: State): Exclude<State, { name: "countdown" }> =>
+  state.name === "countdown" ? state.under : state;
+
 export type SignedInState =
   | WalkUpState
   | {

@@ -20,6 +20,7 @@ import {
   type PrintRun,
   type TerminalKey,
   type TerminalSession,
+  withoutCountdown,
 } from "./states-and-timeouts.ts";
 import { TerminalPayments } from "./terminal-payments.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
@@ -113,7 +114,7 @@ export function toTerminalKey(name: string): TerminalKey | undefined {
 const withoutSeconds = (screenJson: string): string => screenJson.replace(/"seconds":\d+/, "");
 
 function listShownRun({ state }: TerminalSession): readonly PrintRun[] {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   return "run" in current ? [current.run] : [];
 }
 
@@ -263,7 +264,7 @@ class TerminalShell implements TerminalHandle {
 
   get #visit(): UserSession | undefined {
     const { state } = this.#session;
-    const current = state.name === "countdown" ? state.under : state;
+    const current = withoutCountdown(state);
     return isSignedIn(current) ? current.visit : undefined;
   }
 

@@ -409,7 +409,7 @@ const toLateRange = ({ before, after, upTo }: LateRowsQuery): RowRange => ({
  */
 export const sumLateJobs = (books: BooksFile, query: LateRowsQuery): ReportSums =>
   books.guard(() => {
-    const only = query.department === undefined ? {} : { department: query.department };
+    const only = defined({ department: query.department });
     return sumJobs(books, { ...query, only }, toLateRange(query), "seq");
   });
 

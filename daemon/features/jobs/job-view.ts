@@ -62,7 +62,7 @@ export function buildJobView(
   printer?: PrinterName,
 ): JobView {
   const held = isHeld(job);
-  const at = printer === undefined ? {} : { printer };
+  const at = defined({ printer });
   const quote =
     held && job.document?.facts ? context.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
   const away = context.unreachableBox(held ? job : locateAtSettler(context, job));

@@ -305,7 +305,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {
       const { version, ...fields } = body;
-      const expectedVersion = version === undefined ? {} : { version };
+      const expectedVersion = defined({ version });
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return toViewOrRefusal(
         context,

@@ -89,7 +89,7 @@ export async function setUnit(
     ...defined({ zone }),
     ...(found && { boxes: [...new Set(found.flatMap((box) => (isRefusal(box) ? [] : (box.id as BoxId))))] }),
   };
-  const expectedVersion = version === undefined ? {} : { version };
+  const expectedVersion = defined({ version });
   // A unit (such as a group or department) can come from a user directory. Changing its title or closed state
   // detaches it from that directory, because the next sync would otherwise overwrite the change.
   const isOwn = (["title", "closed"] as const).some(

@@ -27,7 +27,7 @@ import { type DeviceConfig, planTerminals, type TerminalPlan } from "#terminals/
 import type { TerminalKey } from "#terminals/states-and-timeouts.ts";
 import { toTerminalKey } from "#terminals/terminal.ts";
 import type { Touch } from "#terminals/touch.ts";
-import { writePickedKeyboards } from "./picked-keyboards.ts";
+import { toHexId, writePickedKeyboards } from "./picked-keyboards.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
 import type { DeviceCondition, PluggedInDevice, TerminalDevice, Terminals } from "./terminal-access.ts";
 import { followLines } from "./terminal-displays.ts";
@@ -422,8 +422,6 @@ async function pressKeys(keys: string, press: (key: TerminalKey) => unknown): Pr
   }
   return undefined;
 }
-
-const toHexId = (id = 0): string => id.toString(16).padStart(4, "0");
 
 const toPluggedInDevice = ({ driver, known, could, port, found }: UnusedDevice): PluggedInDevice => ({
   driver: driver.name,

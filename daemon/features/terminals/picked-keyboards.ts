@@ -8,7 +8,7 @@ import { replaceFile } from "#runtime/files.ts";
 /** Name of the file in the data directory. */
 const fileName = "keyboards";
 
-const toHexId = (id: number): string => id.toString(16).padStart(4, "0");
+export const toHexId = (id = 0): string => id.toString(16).padStart(4, "0");
 
 /**
  * Lists the USB ids of the keyboard-like card readers and keypads, one per line. Ids that are built into a

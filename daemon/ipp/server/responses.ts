@@ -43,6 +43,8 @@ export class DocumentError extends Error {
 /** A response with a status and a `status-message`. */
 export const statusResponse = (status: number, sentence: Sentence): IppResponse => ({ status, sentence });
 
+export const noQueueResponse = statusResponse(statuses.badRequest, "There is no printer-uri.");
+
 /** A successful response with these groups. */
 export const okResponse = (...groups: readonly Group[]): IppResponse => ({ status: statuses.ok, groups });
 

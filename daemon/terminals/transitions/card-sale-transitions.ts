@@ -1,7 +1,7 @@
 // State transitions for a visitor who buys a card at a terminal: they insert coins, confirm with one key
 // press, and the dispensed card becomes theirs. Pure.
 import { money } from "#domain/money/money.ts";
-import type { SignedInState, State, StateNamed } from "../states-and-timeouts.ts";
+import { type SignedInState, type State, type StateNamed, withoutCountdown } from "../states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
 type Sale = StateNamed<"card-sale">;
@@ -22,7 +22,7 @@ export const isSale = (state: SignedInState): state is Sale => state.name === "c
  * inserted coins, or the tapped card would be mistaken for the one being dispensed.
  */
 export const isSaleInProgress = (state: State): boolean => {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   return (
     current.name === "card-sale" && !current.sold && (current.waiting !== undefined || paidIn(current) > 0)
   );

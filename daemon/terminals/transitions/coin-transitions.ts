@@ -12,6 +12,7 @@ import {
   type State,
   type StateName,
   type StateNamed,
+  withoutCountdown,
 } from "../states-and-timeouts.ts";
 import { stopCopying } from "../walk-up/walk-up-transitions.ts";
 import { signOutWithChange, toReceiptState, withoutPayment } from "./coin-change-transitions.ts";
@@ -43,7 +44,7 @@ export const busyStates: ReadonlySet<StateName> = new Set<StateName>([
  * If nobody is signed in, the state is returned unchanged.
  */
 export function applyCoinInput(turn: Transition, state: State, input: CoinInput): State {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   if (!isSignedIn(current) || current.name === "receipt") return state;
   const isActivity =
     isProlongedByDevices(current) && (input.name !== "copied" || hasNews(current.visit, input));

@@ -30,6 +30,7 @@ import {
   type State,
   type StateNamed,
   type TerminalSession,
+  withoutCountdown,
 } from "../states-and-timeouts.ts";
 import { startCardPayment } from "./bank-card-transitions.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
@@ -204,7 +205,7 @@ export function confirmsByCard(visit: UserSession): boolean {
  * the question, nor during a print, when people tap again out of impatience.
  */
 export function pendingConfirmationOf(state: State, now: number): TerminalSession["yes"] {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   if (!isSignedIn(current) || current.visit.sealed) return undefined;
   const { person, asked } = current.visit;
   if (current.name === "list" || current.name === "result") return { person: person.id };

@@ -11,6 +11,7 @@ import {
   readingMs,
   type State,
   type StateNamed,
+  withoutCountdown,
 } from "../states-and-timeouts.ts";
 import { toReceiptState, withPayment } from "../transitions/coin-change-transitions.ts";
 import type { Transition, TransitionTable } from "../transitions/transition.ts";
@@ -34,7 +35,7 @@ const hasBegun = ({ visit: { coins, copied }, card }: StateNamed<"copying">): bo
 
 /** Says whether a visitor's money is at stake, so that nobody else's card or phone may take over the terminal. */
 export function holdsVisitorMoney(state: State): boolean {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   if (current.name === "receipt") return !current.ending || hasCode(current.ending);
   if (current.name === "change") return current.waiting !== undefined || current.code !== undefined;
   if (current.name === "copying") return hasBegun(current);
@@ -55,7 +56,7 @@ export const isSigningIn = (state: State): boolean =>
  * before the slot closed interrupts the typing of a code, so that it does not wait for the next person.
  */
 export function startCopying(turn: Transition, state: State, { person }: InputNamed<"photocopy">): State {
-  const current = state.name === "countdown" ? state.under : state;
+  const current = withoutCountdown(state);
   const isFree = ["idle", "identify", "message"].includes(state.name);
   const vouchers = state.name === "code" ? state.vouchers : undefined;
   if (!person)

@@ -11,6 +11,7 @@ import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import {
   type IppResponse,
+  noQueueResponse,
   okResponse,
   refusalResponse,
   statusResponse,
@@ -37,7 +38,7 @@ export async function cancelJob(call: Call, context: IppContext): Promise<IppRes
  */
 export async function cancelMyJobs(call: Call, context: IppContext): Promise<IppResponse> {
   const { queue } = call;
-  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (queue === undefined) return noQueueResponse;
   const live = context.service
     .list({ ended: false })
     .filter(({ job }) => (call.box || job.queue === queue.name) && isCallersJob(call, job, context.service));
@@ -50,7 +51,7 @@ export async function cancelMyJobs(call: Call, context: IppContext): Promise<Ipp
 /** Cancel-Jobs, for administrators: cancels all jobs of a queue, or those in `job-ids` (PWG 5100.11 §5.2). */
 export async function cancelJobs(call: Call, context: IppContext): Promise<IppResponse> {
   const { queue } = call;
-  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (queue === undefined) return noQueueResponse;
   const live = context.service.list({ ended: false }).filter(({ job }) => job.queue === queue.name);
   return cancelChosen(live, call, context);
 }

@@ -10,7 +10,13 @@ import { isCallersJob } from "../call-identity.ts";
 import { buildJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
-import { type IppResponse, okResponse, statusResponse, unsupportedAttributeResponse } from "../responses.ts";
+import {
+  type IppResponse,
+  noQueueResponse,
+  okResponse,
+  statusResponse,
+  unsupportedAttributeResponse,
+} from "../responses.ts";
 import { findAddressedJob, isAddressedJob } from "./target-job.ts";
 
 /** Get-Job-Attributes: describes one job, as far as the caller may see it. */
@@ -34,7 +40,7 @@ const stateFilters: Readonly<Record<string, (state: JobState) => boolean>> = {
 /** Get-Jobs: lists the jobs of a queue by `which-jobs`, up to a limit. */
 export async function getJobs(call: Call, context: IppContext): Promise<IppResponse> {
   const { queue, operation } = call;
-  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (queue === undefined) return noQueueResponse;
   const whichJobs = textOf(operation, "which-jobs") ?? "not-completed";
   const matchesState = Object.hasOwn(stateFilters, whichJobs) ? stateFilters[whichJobs] : undefined;
   if (matchesState === undefined) {

@@ -11,6 +11,7 @@ import type { JobView, QueueChange } from "../print-service-interface.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
+  noQueueResponse,
   notSettableResponse,
   okResponse,
   refusalResponse,
@@ -30,9 +31,7 @@ const operatorOf = ({ proven }: Call): Actor =>
 const withQueue =
   (handler: QueueHandler): Handler =>
   (call, context) =>
-    call.queue === undefined
-      ? statusResponse(statuses.badRequest, "There is no printer-uri.")
-      : handler(call.queue, call, context);
+    call.queue === undefined ? noQueueResponse : handler(call.queue, call, context);
 
 const createQueueChangeHandler = (change: (now: number) => QueueChange): Handler =>
   withQueue(async (queue, call, context) => {

@@ -20,6 +20,7 @@ import type { Call, IppContext } from "../request-validation.ts";
 import { selectAttributes } from "../requested-attributes.ts";
 import {
   type IppResponse,
+  noQueueResponse,
   okResponse,
   statusResponse,
   translated,
@@ -44,7 +45,7 @@ const printerAttributes: readonly PrinterAttribute[] = [
 /** Get-Printer-Attributes: describes a queue; refuses a `document-format` that it does not take. */
 export function getPrinterAttributes(call: Call, context: IppContext): IppResponse {
   const { queue } = call;
-  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (queue === undefined) return noQueueResponse;
   const offer = getQueueOffer(queue, context.service);
   const format = normalizeFormat(textOf(call.operation, "document-format"));
   if (format !== undefined && !offer.formats.some((each) => each.toLowerCase() === format)) {
@@ -146,7 +147,7 @@ const hostOf = (call: Call): string => call.connection.authority.replace(/:\d+$/
 
 /** Identify-Printer: makes the box identify itself on its display. `display` is the only supported action. */
 export function identifyPrinter(call: Call, context: IppContext): IppResponse {
-  if (call.queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (call.queue === undefined) return noQueueResponse;
   const actions = textsOf(call.operation, "identify-actions");
   if (actions.some((action) => action !== "display")) {
     return unsupportedAttributeResponse(

@@ -17,6 +17,7 @@ import { getQueueOffer, type QueueOffer } from "../queue-capabilities.ts";
 import { type Call, hasTag, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
+  noQueueResponse,
   okResponse,
   refusalResponse,
   statusResponse,
@@ -185,7 +186,7 @@ interface SubmissionRequest {
 
 function readSubmission(call: Call, context: IppContext): SubmissionRequest | IppResponse {
   const { queue, operation } = call;
-  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  if (queue === undefined) return noQueueResponse;
   const offer = getQueueOffer(queue, context.service);
   // Some clients send the account among the operation's attributes.
   const accounts = operation.attributes.filter(

@@ -25,11 +25,10 @@ import { parseSubscriptionRequest } from "../notify/subscription-attributes.ts";
 import type { Subscription } from "../notify/subscriptions.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
-import { type IppResponse, okResponse, statusResponse, translated } from "../responses.ts";
+import { type IppResponse, noQueueResponse, okResponse, statusResponse, translated } from "../responses.ts";
 import { queuePath } from "../target.ts";
 import { findOwnedJob, isAddressedJob } from "./target-job.ts";
 
-const noQueueResponse = statusResponse(statuses.badRequest, "There is no printer-uri.");
 const notFoundResponse = statusResponse(
   statuses.notFound,
   "There is no such subscription, or it has run out.",

@@ -65,7 +65,7 @@ export function applyPjlMessage(report: PjlJobReport, message: PjlMessage, token
       if (message.event === "start") return { ...report, page: 0 };
       if (message.event !== "end") return report;
       const result = Object.hasOwn(results, message.result ?? "") ? results[message.result ?? ""] : undefined;
-      const pages = message.pages === undefined ? {} : { pages: message.pages };
+      const pages = defined({ pages: message.pages });
       return { ...report, end: { ...(result ?? { final: "completed", reasons: [] }), ...pages } };
     }
     default:
