@@ -18,6 +18,7 @@ import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
 import {
   done,
+  optionalFlag,
   priceName,
   printerName,
   sharedMark,
@@ -59,10 +60,7 @@ const trial = trialResult.extend({
   color: trialResult.exactOptional(),
   scan: trialResult.exactOptional(),
   a3: trialResult.exactOptional(),
-  locked: z
-    .literal(true)
-    .exactOptional()
-    .describe("True if the copier stopped in mid-job when it was locked."),
+  locked: optionalFlag.describe("True if the copier stopped in mid-job when it was locked."),
   colorLocked: z
     .boolean()
     .exactOptional()
@@ -96,7 +94,7 @@ export const copierView = z
     box: z.string().exactOptional().describe("The box that reads this copier's counters."),
     control: z.enum(copierControls).describe("The level of control that the copier's test confirmed."),
     ...countingOptions,
-    panelSignIn: z.literal(true).exactOptional().describe("Set if people sign in on the copier's own panel."),
+    panelSignIn: optionalFlag.describe("Set if people sign in on the copier's own panel."),
     ...support,
     countersFound: z
       .boolean()
@@ -260,12 +258,9 @@ export const routes = defineRoutes("printers", {
         .readonly()
         .exactOptional()
         .describe("The codes whose row has no numbers. They are not charged."),
-      repeat: z
-        .literal(true)
-        .exactOptional()
-        .describe(
-          "True if this is an old counter file: it was imported before, and a newer one has been imported since. Nothing is charged.",
-        ),
+      repeat: optionalFlag.describe(
+        "True if this is an old counter file: it was imported before, and a newer one has been imported since. Nothing is charged.",
+      ),
     }),
   },
   "GET /api/v1/me/copier-code": {

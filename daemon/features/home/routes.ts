@@ -5,7 +5,7 @@ import { finding } from "#features/diagnosis/routes.ts";
 import { currentAlert } from "#features/printers/routes.ts";
 import { defineRoutes } from "#http/route.ts";
 import type { ShapeWith } from "#http/schemas/shape-of.ts";
-import { moneyOut, queryBoolean, time } from "#http/schemas/shapes.ts";
+import { moneyOut, optionalFlag, queryBoolean, time } from "#http/schemas/shapes.ts";
 import type { BlockedPeople } from "#state/people/blocked-people.ts";
 
 const ownTask = z.discriminatedUnion("kind", [
@@ -24,10 +24,9 @@ const ownTask = z.discriminatedUnion("kind", [
     people: z.int(),
     units: z.array(z.string()),
     moreUnits: z.int(),
-    hasExceptions: z
-      .literal(true)
-      .exactOptional()
-      .describe("Set if a rule gives some of their documents another price or payer."),
+    hasExceptions: optionalFlag.describe(
+      "Set if a rule gives some of their documents another price or payer.",
+    ),
   } satisfies ShapeWith<keyof BlockedPeople>),
   z.object({
     kind: z.literal("refund"),
@@ -35,10 +34,7 @@ const ownTask = z.discriminatedUnion("kind", [
     name: z.string(),
     pages: z.int(),
     amount: moneyOut,
-    asksColor: z
-      .literal(true)
-      .exactOptional()
-      .describe("Set if the amount depends on how many of the pages were in colour."),
+    asksColor: optionalFlag.describe("Set if the amount depends on how many of the pages were in colour."),
     reason: z.string(),
     at: time,
   }),

@@ -33,6 +33,11 @@ const invoiceParams = params.extend({ invoice: z.string().max(32) });
 /** A year that was typed with two digits is a mistake. */
 const day = z.iso.date().refine((date) => date.startsWith("20"));
 const label = z.string().trim().max(maxTextLength);
+const a3Rule = z
+  .enum(a3Rules)
+  .describe(
+    "The clicks of one A3 side. `two`: the lessor adds the second. `two-in-counter`: the device counts it twice.",
+  );
 /** SNMP's counters end at 2³². */
 const clicks = z
   .int()
@@ -108,12 +113,7 @@ const termsChange = z.strictObject({
     .max(24)
     .describe("The months between true-ups, until which the lessor may be ahead.")
     .exactOptional(),
-  a3: z
-    .enum(a3Rules)
-    .exactOptional()
-    .describe(
-      "The clicks of one A3 side. `two`: the lessor adds the second. `two-in-counter`: the device counts it twice.",
-    ),
+  a3: a3Rule.exactOptional(),
   ream: price(100_000_000).meta(beforeVat).exactOptional().describe("The price of 500 sheets."),
   vat: z.int().min(0).max(1000).describe("VAT that is not recovered, in permille.").exactOptional(),
   pricesFrom: day
@@ -153,11 +153,7 @@ const terms = z.object({
     .int()
     .exactOptional()
     .describe("The months between true-ups, until which the lessor may be ahead."),
-  a3: z
-    .enum(a3Rules)
-    .describe(
-      "The clicks of one A3 side. `two`: the lessor adds the second. `two-in-counter`: the device counts it twice.",
-    ),
+  a3: a3Rule,
   ream: moneyOut.describe("The price of 500 sheets."),
   vat: z.int().describe("VAT that is not recovered, in permille."),
   earlierPrices: z

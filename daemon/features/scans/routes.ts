@@ -13,6 +13,7 @@ import {
   groupName,
   maxSettingsBodyBytes,
   moneyOut,
+  optionalFlag,
   terminalName,
   time,
   typedLogin,
@@ -36,7 +37,7 @@ const scannerView = z
       .describe("The URL of its eSCL service, through which a terminal starts scans."),
     mail: z.string().exactOptional(),
     ftp: z.boolean().describe("Whether the scanner has an FTP password."),
-    ifax: z.literal(true).exactOptional().describe("The scanner sends Internet faxes through this box."),
+    ifax: optionalFlag.describe("The scanner sends Internet faxes through this box."),
   })
   .meta({ id: "Scanner" });
 export type ScannerView = z.output<typeof scannerView>;
@@ -76,7 +77,7 @@ const scanView = z
     at: time,
     bytes: z.int(),
     pages: z.int().exactOptional(),
-    cut: z.literal(true).exactOptional().describe("The scan is incomplete: its end is missing."),
+    cut: optionalFlag.describe("The scan is incomplete: its end is missing."),
     cutReason: z.enum(cutReasons).exactOptional(),
     to: target.exactOptional(),
     faxTo: z.string().exactOptional().describe("The recipient, if the scan is sent as an Internet fax."),
@@ -131,15 +132,12 @@ const kioskScanView = z
       .describe("`ready` means that the scan is complete, and waits for the user to send or discard it."),
     price: moneyOut.exactOptional(),
     offer: offerView.exactOptional(),
-    counted: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The pages are charged from the copier's own page counters, so they are charged even if the scan is discarded.",
-      ),
+    counted: optionalFlag.describe(
+      "The pages are charged from the copier's own page counters, so they are charged even if the scan is discarded.",
+    ),
     pages: z.int().exactOptional(),
     bytes: z.int().exactOptional(),
-    cut: z.literal(true).exactOptional(),
+    cut: optionalFlag,
     cutReason: z.enum(cutReasons).exactOptional(),
     cutUpload: z
       .string()
@@ -147,12 +145,9 @@ const kioskScanView = z
       .describe(
         "Id of the last scan that the user started on the scanner's own panel, if its upload was interrupted.",
       ),
-    uploads: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "True if a scanner next to this terminal can send scans that are started on the scanner's own panel.",
-      ),
+    uploads: optionalFlag.describe(
+      "True if a scanner next to this terminal can send scans that are started on the scanner's own panel.",
+    ),
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "KioskScan" });
@@ -309,10 +304,9 @@ export const routes = defineRoutes("terminals", {
     answer: z.object({
       scans: z.array(scanView),
       unclaimed: z.array(scanView),
-      mayWaitAtDesk: z
-        .literal(true)
-        .exactOptional()
-        .describe("A scan from around the time of the user's sign-in waits for an operator to assign it."),
+      mayWaitAtDesk: optionalFlag.describe(
+        "A scan from around the time of the user's sign-in waits for an operator to assign it.",
+      ),
       targets: z.array(target).describe("The destinations that the signed-in user may choose."),
       mailBytes: z.int().describe("The size of the largest scan that is sent by mail."),
       recipients: z.array(z.string()).describe("The mail domains and addresses to which scans may be sent."),

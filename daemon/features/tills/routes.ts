@@ -14,6 +14,7 @@ import {
   count,
   done,
   moneyOut,
+  optionalFlag,
   sharedMark,
   terminalName,
   text,
@@ -74,10 +75,9 @@ const tillView = z
     title: z.string(),
     box: z.string().describe("Name of the box that the till belongs to."),
     here: z.boolean().describe("The till belongs to this box. A till takes money only at its own box."),
-    boxRemoved: z
-      .literal(true)
-      .exactOptional()
-      .describe("The till's box was removed. The till can be moved, even if it is open."),
+    boxRemoved: optionalFlag.describe(
+      "The till's box was removed. The till can be moved, even if it is open.",
+    ),
     open: z
       .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
       .exactOptional()
@@ -147,14 +147,8 @@ export type TillPersonView = z.output<typeof person>;
 const paymentResult = z.object({
   receipt: z.string(),
   balance: moneyOut,
-  alone: z
-    .literal(true)
-    .exactOptional()
-    .describe("The box is cut off from the cluster, so `balance` may be out of date."),
-  deferred: z
-    .literal(true)
-    .exactOptional()
-    .describe("The money can be spent only once the box is connected again."),
+  alone: optionalFlag.describe("The box is cut off from the cluster, so `balance` may be out of date."),
+  deferred: optionalFlag.describe("The money can be spent only once the box is connected again."),
 });
 
 const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut } satisfies ShapeOf<Vat>);
@@ -199,8 +193,8 @@ const line = z
     login: z.string().exactOptional(),
     reason: z.string().exactOptional(),
     forms: forms.partial().exactOptional(),
-    late: z.literal(true).exactOptional().describe("The line arrived after its day had been closed."),
-    undispensed: z.literal(true).exactOptional().describe("Change that was booked but did not come out."),
+    late: optionalFlag.describe("The line arrived after its day had been closed."),
+    undispensed: optionalFlag.describe("Change that was booked but did not come out."),
     closing: z
       .object({
         span: z.enum(closingSpans),
@@ -249,13 +243,10 @@ export const routes = defineRoutes("books", {
           "The most money that the till is allowed to take in payments per day. Applies when the till belongs to a box that has no vote in the cluster.",
         ),
       paysOut: z.boolean().exactOptional(),
-      automatic: z
-        .literal(true)
-        .exactOptional()
-        .describe(
-          "Marks a till that is filled by a coin acceptor at an observer (non-voting) box. The name of such a till is `coins-` followed by the name of the coin acceptor's terminal.",
-        ),
-      here: z.literal(true).exactOptional().describe("Moves the till to the box that receives this request."),
+      automatic: optionalFlag.describe(
+        "Marks a till that is filled by a coin acceptor at an observer (non-voting) box. The name of such a till is `coins-` followed by the name of the coin acceptor's terminal.",
+      ),
+      here: optionalFlag.describe("Moves the till to the box that receives this request."),
       version: version.exactOptional(),
     }),
     answer: tillView,

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { moneyOut } from "./shapes.ts";
 
-export const optionalFlag = z.literal(true).exactOptional();
 export const optionalString = z.string().exactOptional();
 export const optionalInt = z.int().exactOptional();
 export const optionalMoney = moneyOut.exactOptional();

@@ -7,13 +7,14 @@ import { omittedOptions } from "#domain/jobs/options/ticket-adaptation.ts";
 import { sizeOutcomes } from "#domain/jobs/paper/size-change.ts";
 import { wayNames } from "#domain/jobs/release-step.ts";
 import { noticeEvents } from "#domain/reports/user-notification.ts";
-import { optionalFlag, optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
+import { optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
 import { offerView } from "./offered-pages.ts";
 import {
   colorMode,
   facts,
   jobLock,
   moneyOut,
+  optionalFlag,
   optionName,
   purse,
   purseStanding,
@@ -269,7 +270,7 @@ const person = {
   takesPhones: optionalFlag,
   visitor: optionalFlag,
   visitorLanguage: z.string().exactOptional(),
-  takesCoins: z.literal(true).exactOptional(),
+  takesCoins: optionalFlag,
   copied: copied.exactOptional(),
   copier: z
     .object({ key: optionalString, pays: purseStanding.exactOptional() })

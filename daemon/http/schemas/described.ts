@@ -9,12 +9,12 @@ import { paymentMeans } from "#domain/money/movement.ts";
 import { closingSpans, tillActs } from "#domain/money/till.ts";
 import { alertCauses } from "#domain/reports/alert.ts";
 import { savingCauses } from "#domain/reports/saving.ts";
-import { optionalFlag, optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
+import { optionalInt, optionalMoney, optionalString } from "./described-fields.ts";
 import { describedScreen } from "./described-screens.ts";
 import { meterReading } from "./meter-reading.ts";
 import { offeredUse } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
-import { moneyOut, purse, refusal, time } from "./shapes.ts";
+import { moneyOut, optionalFlag, purse, refusal, time } from "./shapes.ts";
 
 const actor = z.object({
   kind: z.enum(["user", "operator", "box"]),

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Offer } from "#domain/limits/offer.ts";
 import { beyondQuotaChoices } from "#domain/limits/quota.ts";
 import type { ShapeOf } from "./shape-of.ts";
-import { moneyOut } from "./shapes.ts";
+import { moneyOut, optionalFlag } from "./shapes.ts";
 
 export const offeredUse = z
   .object({ pages: z.int(), sheets: z.int(), color: z.int(), amount: moneyOut })
@@ -25,10 +25,7 @@ export const offerView = z
       .describe(
         "Present if the job goes beyond a quota: it is then refused, or the rest is paid from credit.",
       ),
-    cutOff: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if this box is cut off, and may be missing offered pages."),
+    cutOff: optionalFlag.describe("True if this box is cut off, and may be missing offered pages."),
   } satisfies ShapeOf<Offer>)
   .describe("What quotas offer of a job that waits. The job's price is what remains to be paid.")
   .meta({ id: "Offer" });

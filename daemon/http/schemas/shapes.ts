@@ -242,6 +242,8 @@ export const stoppedView = z
   .meta({ id: "Stopped" });
 export type StoppedView = z.output<typeof stoppedView>;
 
+/** A mark that is either true or absent. */
+export const optionalFlag = z.literal(true).exactOptional();
 export const done = z.object({ done: z.literal(true) });
 
 export const optionName = z.enum(optionNames);

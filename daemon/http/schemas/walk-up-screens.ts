@@ -2,9 +2,8 @@
 
 import { z } from "zod";
 import type { VisitEnding, VisitReceipt } from "#domain/printers/copy-offer.ts";
-import { optionalFlag } from "./described-fields.ts";
 import type { ShapeOf } from "./shape-of.ts";
-import { moneyOut } from "./shapes.ts";
+import { moneyOut, optionalFlag } from "./shapes.ts";
 
 export const coinValues = z.object({
   taken: z.array(moneyOut).describe("The coins and notes that it takes now."),

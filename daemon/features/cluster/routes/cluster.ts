@@ -9,7 +9,7 @@ import type { Precautions } from "#domain/boxes/precautions.ts";
 import { precautionSteps } from "#domain/boxes/precautions.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeOf } from "#http/schemas/shape-of.ts";
-import { done, longText, queryBoolean, startedAt, text, time } from "#http/schemas/shapes.ts";
+import { done, longText, optionalFlag, queryBoolean, startedAt, text, time } from "#http/schemas/shapes.ts";
 
 const role = z
   .enum(["alone", "voter", "observer"])
@@ -67,7 +67,7 @@ const boxView = z
     joinedAt: time.exactOptional(),
     replacedBy: z.string().exactOptional(),
     removed: z.object({ at: time, reason: z.string() }).exactOptional(),
-    stolen: z.literal(true).exactOptional(),
+    stolen: optionalFlag,
     contents: z
       .object({
         sentences: z.array(z.string()),

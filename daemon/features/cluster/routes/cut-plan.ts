@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import type { ShapeWith } from "#http/schemas/shape-of.ts";
-import { amount, moneyOut, version } from "#http/schemas/shapes.ts";
+import { amount, moneyOut, optionalFlag, version } from "#http/schemas/shapes.ts";
 import type { BoxForecast } from "#state/cut-forecast.ts";
 
 const cutPlan = z.object({
@@ -18,10 +18,7 @@ const boxForecast = z.object({
   able: z.int(),
   upTo: moneyOut.exactOptional().describe("The amount that most of those who are `able` could print for."),
   withLess: z.int().describe("How many of them have less than `upTo`."),
-  decidesAlone: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set for the only voter, which works as usual when cut off."),
+  decidesAlone: optionalFlag.describe("Set for the only voter, which works as usual when cut off."),
   worstCase: moneyOut.describe("The most that one outage can leave unpaid."),
   sentence: z.string(),
 } satisfies ShapeWith<keyof BoxForecast>);

@@ -2,17 +2,14 @@
 import { z } from "zod";
 import type { ReservationId } from "#domain/ids.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { amount, jobId, moneyOut, purse, text, time } from "#http/schemas/shapes.ts";
+import { amount, jobId, moneyOut, optionalFlag, purse, text, time } from "#http/schemas/shapes.ts";
 
 const decision = z.object({
   amount: moneyOut,
   pages: z.int().exactOptional(),
-  granted: z
-    .literal(true)
-    .exactOptional()
-    .describe(
-      "True if the refund was granted for free pages. Without this flag, an amount of 0 means that it was refused.",
-    ),
+  granted: optionalFlag.describe(
+    "True if the refund was granted for free pages. Without this flag, an amount of 0 means that it was refused.",
+  ),
   reason: z.string(),
   by: z.string(),
   at: time,
@@ -29,10 +26,7 @@ const request = {
     .describe(
       "The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid.",
     ),
-  offered: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set if a quota offered pages of the print, and gets them back."),
+  offered: optionalFlag.describe("Set if a quota offered pages of the print, and gets them back."),
   reason: z.string(),
   at: time,
   decision: decision.exactOptional(),

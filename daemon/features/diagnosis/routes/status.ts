@@ -4,7 +4,7 @@ import { shutOutReasons } from "#domain/boxes/offline-status.ts";
 import { verification } from "#features/credit/routes.ts";
 import { clockView } from "#features/network/routes.ts";
 import { defineRoutes } from "#http/route.ts";
-import { time } from "#http/schemas/shapes.ts";
+import { optionalFlag, time } from "#http/schemas/shapes.ts";
 import type { ReportedCode } from "#words/finding-codes.ts";
 
 export const statusView = z
@@ -31,10 +31,9 @@ export const statusView = z
         rows: z.int(),
         behind: z.int(),
         problem: z.string().exactOptional(),
-        lacksRows: z
-          .literal(true)
-          .exactOptional()
-          .describe("Set if the problem is that no main box supplies the rows that are missing here."),
+        lacksRows: optionalFlag.describe(
+          "Set if the problem is that no main box supplies the rows that are missing here.",
+        ),
         verified: verification.extend({ at: time }).exactOptional(),
         repair: z
           .enum(["awaited", "impossible", "done"])

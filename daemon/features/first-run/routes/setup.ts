@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { sessionView } from "#features/sign-in/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done, login, longText, newPassword, text } from "#http/schemas/shapes.ts";
+import { done, login, longText, newPassword, optionalFlag, text } from "#http/schemas/shapes.ts";
 
 const code = z.string().min(1).max(64);
 
@@ -46,12 +46,9 @@ export const setupRoutes = defineRoutes("setup", {
       name: text,
       password: newPassword,
       language: z.enum(["fr", "en"]).exactOptional(),
-      asksNetworks: z
-        .literal(true)
-        .exactOptional()
-        .describe(
-          "The caller will ask on which networks user names are trusted. Until then the box trusts no user name without a domain.",
-        ),
+      asksNetworks: optionalFlag.describe(
+        "The caller will ask on which networks user names are trusted. Until then the box trusts no user name without a domain.",
+      ),
     }),
     answer: sessionView
       .extend({ recoveryCode: z.string().exactOptional() })

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { largeActs } from "#domain/access/approval.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { amount, byName, moneyOut, time } from "#http/schemas/shapes.ts";
+import { amount, byName, moneyOut, optionalFlag, time } from "#http/schemas/shapes.ts";
 
 const rule = z.object({
   amount: moneyOut.describe("The amount above which an action needs approval; 0: none."),
@@ -16,7 +16,7 @@ const largeAct = z
     kind: z.enum(largeActs),
     by: z.string(),
     byName,
-    own: z.literal(true).exactOptional().describe("Set if the caller asked, under whatever login."),
+    own: optionalFlag.describe("Set if the caller asked, under whatever login."),
     judgeName: z.string().exactOptional().describe("The name of the person behind the login in `judge`."),
     at: time,
     until: time.describe("Deadline for the approval."),

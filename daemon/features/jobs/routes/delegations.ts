@@ -2,17 +2,14 @@
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { optionalPageView, pageQuery } from "#http/schemas/lists.ts";
-import { done, time, typedLogin } from "#http/schemas/shapes.ts";
+import { done, optionalFlag, time, typedLogin } from "#http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
 
 const delegationView = z.object({
   login: z.string(),
   name: z.string(),
   until: time.describe("When the delegation ends."),
-  endless: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set if it lasts until somebody ends it. `until` is then in the year 9999."),
+  endless: optionalFlag.describe("Set if it lasts until somebody ends it. `until` is then in the year 9999."),
 });
 const delegationsView = z
   .object({

@@ -23,6 +23,7 @@ import {
   maxTextLength,
   moneyOut,
   nonNegativeInt,
+  optionalFlag,
   printerName,
   purse,
   queryBoolean,
@@ -104,10 +105,9 @@ export const jobView = z
       .describe(
         "Set if none of the boxes that store the job's document is reachable. Gives the box that received the job, and when that box last answered.",
       ),
-    confidential: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if only the owner may release the job, even if they have delegates."),
+    confidential: optionalFlag.describe(
+      "True if only the owner may release the job, even if they have delegates.",
+    ),
     waitReason: z.string().exactOptional().describe("Why a job that could print waits for its owner."),
     approver: z.string().exactOptional().describe("Whose approval the job awaits."),
     problem: z
@@ -115,10 +115,9 @@ export const jobView = z
       .exactOptional()
       .describe("Refusal code that says why the job cannot be printed as it is."),
     sentence: z.string().exactOptional(),
-    waitsForPrinter: z
-      .literal(true)
-      .exactOptional()
-      .describe("True while a released job waits for a printer that has not stopped. `sentence` says why."),
+    waitsForPrinter: optionalFlag.describe(
+      "True while a released job waits for a printer that has not stopped. `sentence` says why.",
+    ),
     endedAt: time.exactOptional(),
     charged: moneyOut.exactOptional(),
     watermark: z
@@ -141,14 +140,12 @@ export const jobView = z
       .describe("Who deleted or stopped the job, or who released it on the owner's behalf."),
     byName,
     releasedBy: z.string().exactOptional().describe("The name of whoever printed the job for its owner."),
-    deleting: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if the job will be deleted in a few seconds, unless that is undone."),
-    unproven: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if the printer's report did not prove how many pages were printed."),
+    deleting: optionalFlag.describe(
+      "True if the job will be deleted in a few seconds, unless that is undone.",
+    ),
+    unproven: optionalFlag.describe(
+      "True if the printer's report did not prove how many pages were printed.",
+    ),
     restJob: z
       .string()
       .exactOptional()
@@ -167,14 +164,10 @@ export const jobView = z
           .exactOptional()
           .describe("Where the rest begins. Without a page, unfinished copies begin again."),
         copy: z.int().exactOptional(),
-        suggested: z
-          .literal(true)
-          .exactOptional()
-          .describe("Set until a person has chosen the page, if the printer did not prove it."),
-        mayComeOut: z
-          .literal(true)
-          .exactOptional()
-          .describe("Set if the first printer did not confirm the cancellation."),
+        suggested: optionalFlag.describe(
+          "Set until a person has chosen the page, if the printer did not prove it.",
+        ),
+        mayComeOut: optionalFlag.describe("Set if the first printer did not confirm the cancellation."),
       } satisfies ShapeOf<RestView>)
       .exactOptional()
       .describe("Set if this job is the rest of a stopped print, while it waits or prints."),
@@ -204,10 +197,9 @@ export const jobPlace = z
       .array(z.string())
       .exactOptional()
       .describe("How the print would differ from the document as sent, in the reader's language."),
-    asksSize: z
-      .literal(true)
-      .exactOptional()
-      .describe("The job would change size, as `otherwise` says, and so does not print by itself."),
+    asksSize: optionalFlag.describe(
+      "The job would change size, as `otherwise` says, and so does not print by itself.",
+    ),
     ruled: z
       .array(z.enum(ruledChanges))
       .exactOptional()
@@ -222,10 +214,7 @@ export const jobPlace = z
       .describe(
         "A token that stands for what the print rules and the paper do to the job at this printer. Send it with the request that releases the job. If this field is absent, send `none` instead.",
       ),
-    keepsColor: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if the owner may override a rule that prints the job in black."),
+    keepsColor: optionalFlag.describe("True if the owner may override a rule that prints the job in black."),
     cheaper: z
       .object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() })
       .exactOptional()

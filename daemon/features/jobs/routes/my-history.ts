@@ -4,7 +4,7 @@ import type { RowId } from "#domain/ids.ts";
 import { statementRow } from "#features/credit/routes.ts";
 import { defineRoutes } from "#http/route.ts";
 import { priceBreakdownFields, priceLine } from "#http/schemas/price-line.ts";
-import { count, jobId, moneyOut, queryBoolean, text, time } from "#http/schemas/shapes.ts";
+import { count, jobId, moneyOut, optionalFlag, queryBoolean, text, time } from "#http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";
 
 const myEndedJob = jobView
@@ -12,12 +12,9 @@ const myEndedJob = jobView
     ...priceBreakdownFields,
     receipt: z.string().exactOptional(),
     refundablePages: z.int().exactOptional(),
-    kept: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "Set while its document is kept, so that `POST /api/v1/me/jobs/{job}/keep` makes it wait again.",
-      ),
+    kept: optionalFlag.describe(
+      "Set while its document is kept, so that `POST /api/v1/me/jobs/{job}/keep` makes it wait again.",
+    ),
     givenBack: moneyOut.exactOptional().describe("What an operator has refunded since."),
   })
   .describe(

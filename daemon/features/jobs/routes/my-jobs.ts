@@ -17,6 +17,7 @@ import {
   jobRef,
   jobSecret,
   moneyOut,
+  optionalFlag,
   printerName,
   purse,
   purseStanding,
@@ -65,7 +66,7 @@ export const myJobView = jobView
       .object({
         activities: z.array(z.string()).exactOptional(),
         agree: z.string().exactOptional(),
-        fields: z.literal(true).exactOptional(),
+        fields: optionalFlag,
       })
       .exactOptional()
       .describe("Questions that the owner must answer before the job is printed."),
@@ -81,10 +82,7 @@ export const myJobView = jobView
           .int()
           .exactOptional()
           .describe("For a suggestion: the time until the job prints there without an answer."),
-        isPool: z
-          .literal(true)
-          .exactOptional()
-          .describe("Set if the box would choose among several printers instead."),
+        isPool: optionalFlag.describe("Set if the box would choose among several printers instead."),
       })
       .exactOptional()
       .describe("Why a job that was expected to print waits for its owner."),
@@ -93,35 +91,25 @@ export const myJobView = jobView
       .array(purseStanding)
       .exactOptional()
       .describe("Who can pay for a waiting job. Absent if the owner has only their credit, and that pays."),
-    hasMorePurses: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "True if the user may choose more purses than are listed. A search with `GET /api/v1/me/purses` finds them.",
-      ),
+    hasMorePurses: optionalFlag.describe(
+      "True if the user may choose more purses than are listed. A search with `GET /api/v1/me/purses` finds them.",
+    ),
     extras: z.array(jobField).exactOptional().describe("Custom fields that can be filled in for the job."),
-    picture: z.literal(true).exactOptional().describe("True if a preview of the first page is available."),
-    pagePictures: z.literal(true).exactOptional().describe("Every page has a picture, not only the first."),
+    picture: optionalFlag.describe("True if a preview of the first page is available."),
+    pagePictures: optionalFlag.describe("Every page has a picture, not only the first."),
     colored: z.boolean().describe("True if the job has colour pages with its current settings."),
     pages: z.string().describe("The page ranges, such as `1-3, 5`; empty for all pages."),
     documentPages: z
       .int()
       .exactOptional()
       .describe("Number of pages of the document, whatever range is printed."),
-    deleting: z
-      .literal(true)
-      .exactOptional()
-      .describe("True if the owner deleted the job and can still undo that."),
-    mayDisown: z
-      .literal(true)
-      .exactOptional()
-      .describe("Its owner may say that it is not theirs, by deleting it with `notMine`."),
-    sentTwice: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "True if the same document was sent just before, so this job waits for the user to confirm the duplicate.",
-      ),
+    deleting: optionalFlag.describe("True if the owner deleted the job and can still undo that."),
+    mayDisown: optionalFlag.describe(
+      "Its owner may say that it is not theirs, by deleting it with `notMine`.",
+    ),
+    sentTwice: optionalFlag.describe(
+      "True if the same document was sent just before, so this job waits for the user to confirm the duplicate.",
+    ),
     later: z
       .enum(holdPeriods)
       .exactOptional()
@@ -328,7 +316,7 @@ export const myJobRoutes = defineRoutes("me", {
       fields: jobFieldValues
         .exactOptional()
         .describe("Custom fields to set. An empty value clears a field; omitted fields are unchanged."),
-      agreed: z.literal(true).exactOptional().describe("Confirms the question that a print rule asked."),
+      agreed: optionalFlag.describe("Confirms the question that a print rule asked."),
       confidential: z.boolean().exactOptional(),
     }),
     answer: myJobView,

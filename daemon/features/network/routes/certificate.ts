@@ -2,7 +2,7 @@
 // own authority.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { text, time } from "#http/schemas/shapes.ts";
+import { optionalFlag, text, time } from "#http/schemas/shapes.ts";
 
 const source = z.enum(["own", "uploaded", "acme"]);
 
@@ -12,7 +12,7 @@ const certificateFacts = z.object({
   names: z.array(z.string()),
   from: time,
   until: time,
-  expired: z.literal(true).exactOptional().describe("Set once `until` has passed by the clock of the box."),
+  expired: optionalFlag.describe("Set once `until` has passed by the clock of the box."),
   fingerprint: z.string().describe("SHA-256 as browsers show it."),
   end: z
     .enum(["self", "public", "given", "open"])
@@ -90,7 +90,7 @@ export const certificateView = z
       ),
     unencrypted: z.array(z.enum(plainTraffic)).describe("What this box's settings let travel unencrypted."),
     stoppedComputers,
-    apart: z.literal(true).exactOptional().describe("This box does not share the other boxes' certificate."),
+    apart: optionalFlag.describe("This box does not share the other boxes' certificate."),
   })
   .meta({ id: "Certificate" });
 export type CertificateView = z.output<typeof certificateView>;

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { differenceKinds, paymentStates } from "#domain/money/payment.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { refusedRow, unusedFields } from "#http/schemas/list-files.ts";
-import { amount, count, done, moneyOut, text, time } from "#http/schemas/shapes.ts";
+import { amount, count, done, moneyOut, optionalFlag, text, time } from "#http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
 
 /** Quoin's id of a payment, or the provider's. */
@@ -158,12 +158,9 @@ export const paymentRoutes = defineRoutes("books", {
             .describe(
               "True for a contract in test mode, which moves no money and is shown only to administrators.",
             ),
-          refunds: z
-            .literal(true)
-            .exactOptional()
-            .describe(
-              "Set if what this visitor leaves of a payment goes back to their card when the visit ends.",
-            ),
+          refunds: optionalFlag.describe(
+            "Set if what this visitor leaves of a payment goes back to their card when the visit ends.",
+          ),
         }),
       ),
       payments: z.array(myPaymentView),

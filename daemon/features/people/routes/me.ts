@@ -5,9 +5,17 @@ import { ownFields } from "#domain/people/person-fields.ts";
 import { credentialKinds } from "#domain/people/user.ts";
 import { creditParts } from "#features/credit/routes.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { digits, done, moneyOut, newPassword, purseStanding, time } from "#http/schemas/shapes.ts";
+import {
+  digits,
+  done,
+  moneyOut,
+  newPassword,
+  optionalFlag,
+  purseStanding,
+  time,
+} from "#http/schemas/shapes.ts";
 import { allLanguages } from "#words/index.ts";
-import { fieldInputs, fieldViews } from "./person-fields.ts";
+import { fieldInputs, fieldViews, release, titlesHidden } from "./person-fields.ts";
 
 const browserView = z
   .object({
@@ -33,12 +41,8 @@ export const meView = z
       .describe(
         "The credentials that somebody with fewer rights has set. They suspend some of the user's powers.",
       ),
-    release: z
-      .enum(["default", "manual", "automatic"])
-      .describe(
-        "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
-      ),
-    titlesHidden: z.boolean().describe("Terminals show only the first letter of each job's title."),
+    release,
+    titlesHidden,
     moreTime: z.boolean(),
     language: z.string().exactOptional(),
     cards: z.int(),
@@ -55,7 +59,7 @@ export const meView = z
     payer: purseStanding
       .exactOptional()
       .describe("The budget or the establishment, if one of them pays for the user instead of their credit."),
-    isFree: z.literal(true).exactOptional().describe("Set if a page costs nothing, at any printer."),
+    isFree: optionalFlag.describe("Set if a page costs nothing, at any printer."),
     caveats: z
       .array(z.enum(caveats))
       .describe("Why some jobs may be decided differently: opening hours, or print rules."),
@@ -101,16 +105,8 @@ export const myRoutes = defineRoutes("me", {
     who: "person",
     ...usualSafeguards,
     body: z.strictObject({
-      release: z
-        .enum(["default", "manual", "automatic"])
-        .exactOptional()
-        .describe(
-          "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
-        ),
-      titlesHidden: z
-        .boolean()
-        .exactOptional()
-        .describe("Terminals show only the first letter of each job's title."),
+      release: release.exactOptional(),
+      titlesHidden: titlesHidden.exactOptional(),
       moreTime: z.boolean().exactOptional(),
       language: z.enum(allLanguages).exactOptional(),
       ...fieldInputs(ownFields),

@@ -1,4 +1,4 @@
-// API schemas for a person's profile fields, generated from the table that defines those fields.
+// API schemas for a person's profile fields, generated from the table that defines them, and preferences.
 import { z } from "zod";
 import {
   mapFields,
@@ -40,3 +40,10 @@ function viewSchema({ kind }: PersonField): z.ZodType {
   if (kind === "units") return z.array(z.string());
   return kind === "switch" ? z.boolean() : z.string();
 }
+
+export const release = z
+  .enum(["default", "manual", "automatic"])
+  .describe(
+    "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
+  );
+export const titlesHidden = z.boolean().describe("Terminals show only the first letter of each job's title.");

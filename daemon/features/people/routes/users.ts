@@ -17,6 +17,7 @@ import {
   login,
   moneyOut,
   newPassword,
+  optionalFlag,
   queryBoolean,
   queueName,
   text,
@@ -27,15 +28,10 @@ import {
 } from "#http/schemas/shapes.ts";
 import { peopleColumns } from "#state/people/people-index.ts";
 import type { Standing } from "#state/release/print-obstacles.ts";
-import { fieldInputs, fieldViews } from "./person-fields.ts";
+import { fieldInputs, fieldViews, release, titlesHidden } from "./person-fields.ts";
 
 const maxUnitsInScope = 50;
 
-const release = z
-  .enum(["default", "manual", "automatic"])
-  .describe(
-    "What a card tap does: `manual` lists the jobs, `automatic` prints them, `default` follows the queue.",
-  );
 const roles = z.array(z.enum(roleNames));
 const unitNames = z.array(text).max(maxUnitsInScope);
 const scope = z
@@ -53,28 +49,22 @@ export const userView = z
     ...fieldViews(personFieldNames),
     groups: z.array(z.string()),
     release,
-    titlesHidden: z.boolean().describe("Terminals show only the first letter of each job's title."),
+    titlesHidden,
     moreTime: z.boolean(),
     roles,
     scope: scope.exactOptional(),
-    hasMoreRights: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "For a single user: they have rights that the caller lacks, who therefore cannot change their account.",
-      ),
-    activityUnasked: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The user has several activities, but is not asked which one pays. `asksActivity` has them asked.",
-      ),
+    hasMoreRights: optionalFlag.describe(
+      "For a single user: they have rights that the caller lacks, who therefore cannot change their account.",
+    ),
+    activityUnasked: optionalFlag.describe(
+      "The user has several activities, but is not asked which one pays. `asksActivity` has them asked.",
+    ),
     optionalActivities: z
       .array(z.string())
       .exactOptional()
       .describe("Those of the user's activities that count only when they are chosen."),
     logins: z.array(z.string()).exactOptional().describe("Alternative logins of this user."),
-    guest: z.literal(true).exactOptional(),
+    guest: optionalFlag,
     endsAt: time.exactOptional().describe("When the account expires."),
     leavingSince: time
       .exactOptional()
@@ -89,10 +79,9 @@ export const userView = z
       .describe(
         'The credentials that somebody with fewer rights has set. They suspend the user\'s roles, the right "Admin", delegations and the management of budgets, until they are set anew or confirmed.',
       ),
-    roleNeedsPassword: z
-      .literal(true)
-      .exactOptional()
-      .describe("Set if the user has no password, and no sign-in service takes people with a role."),
+    roleNeedsPassword: optionalFlag.describe(
+      "Set if the user has no password, and no sign-in service takes people with a role.",
+    ),
     signInServices: z
       .array(z.string())
       .exactOptional()
@@ -104,7 +93,7 @@ export const userView = z
     slipEndsAt: time
       .exactOptional()
       .describe("Set while the password is that of an unused slip or link: when that ends, or has ended."),
-    secondFactor: z.literal(true).exactOptional(),
+    secondFactor: optionalFlag,
     inheritedGroups: z
       .array(z.string())
       .exactOptional()
@@ -123,10 +112,7 @@ export const userView = z
           .enum(obstacles)
           .exactOptional()
           .describe("What keeps the user from printing one black page."),
-        prepays: z
-          .literal(true)
-          .exactOptional()
-          .describe("Set if only credit is missing, where people add it when they print."),
+        prepays: optionalFlag.describe("Set if only credit is missing, where people add it when they print."),
         isQuotaUsedUp: z.boolean(),
         pages: z
           .object({ left: z.int(), limit: z.int() })
@@ -221,10 +207,7 @@ export const userRoutes = defineRoutes("people", {
       department,
       groups,
       release: release.exactOptional(),
-      titlesHidden: z
-        .boolean()
-        .exactOptional()
-        .describe("Terminals show only the first letter of each job's title."),
+      titlesHidden: titlesHidden.exactOptional(),
       moreTime: z.boolean().exactOptional(),
       logins: z
         .array(login)

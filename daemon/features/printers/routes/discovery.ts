@@ -1,7 +1,7 @@
 // Routes that discover printers, for the first-run wizard and the console's forms.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { queryBoolean } from "#http/schemas/shapes.ts";
+import { optionalFlag, queryBoolean } from "#http/schemas/shapes.ts";
 
 export const foundPrinter = z
   .object({
@@ -11,7 +11,7 @@ export const foundPrinter = z
     place: z.string().exactOptional().describe("Where the printer stands."),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
-    wantsPassword: z.literal(true).exactOptional().describe("It tells nothing of itself without a password."),
+    wantsPassword: optionalFlag.describe("It tells nothing of itself without a password."),
     suggested: z.string().describe("A suggested name that is URL-safe and not yet in use."),
     suggestedTitle: z
       .string()

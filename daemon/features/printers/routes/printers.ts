@@ -17,6 +17,7 @@ import {
   count,
   done,
   moneyOut,
+  optionalFlag,
   optionName,
   priceName,
   printerName,
@@ -34,9 +35,9 @@ const supply = z
   .object({
     name: z.string(),
     level: z.int().min(0).max(100).exactOptional().describe("Percent."),
-    some: z.literal(true).exactOptional().describe("Some is left, but the printer does not say how much."),
-    low: z.literal(true).exactOptional(),
-    waste: z.literal(true).exactOptional().describe("A container that fills up, such as a waste toner box."),
+    some: optionalFlag.describe("Some is left, but the printer does not say how much."),
+    low: optionalFlag,
+    waste: optionalFlag.describe("A container that fills up, such as a waste toner box."),
     colors: z.array(z.string()),
   } satisfies ShapeOf<Supply>)
   .describe("A supply as the printer reports it: toner, ink, a drum or a waste box.");
@@ -112,18 +113,14 @@ export const printerView = z
       .array(hours)
       .exactOptional()
       .describe("The hours during which the printer prints. If absent, it always does."),
-    cleared: z
-      .literal(true)
-      .exactOptional()
-      .describe("The printer is cleared to print confidential documents."),
+    cleared: optionalFlag.describe("The printer is cleared to print confidential documents."),
     groups: z.array(z.string()).exactOptional().describe("The printer groups that this printer belongs to."),
-    pinNeeded: z
-      .literal(true)
-      .exactOptional()
-      .describe("The printer's terminals require the user's PIN or password in addition to the card."),
-    outOfService: z.literal(true).exactOptional(),
+    pinNeeded: optionalFlag.describe(
+      "The printer's terminals require the user's PIN or password in addition to the card.",
+    ),
+    outOfService: optionalFlag,
     accounting: z
-      .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
+      .object({ make: z.enum(codeMakes), payers: optionalFlag })
       .exactOptional()
       .describe(
         "Jobs sent to this printer carry an accounting code. It is the printer's own code or, if `payers` is set, the code of the user who pays.",
@@ -143,29 +140,25 @@ export const printerView = z
       .describe("The model that answered before, until the printer is saved unchanged or calibrated."),
     formats: z.array(z.string()).exactOptional(),
     color: z.boolean().exactOptional(),
-    colorUnknown: z
-      .literal(true)
-      .exactOptional()
-      .describe("The printer does not say whether it has colour, so the box converts documents to grey."),
+    colorUnknown: optionalFlag.describe(
+      "The printer does not say whether it has colour, so the box converts documents to grey.",
+    ),
     duplex: z.boolean().exactOptional(),
     askedAt: time.exactOptional().describe("When the printer was last asked for its capabilities."),
-    finishes: z.literal(true).exactOptional().describe("The printer can staple or punch."),
+    finishes: optionalFlag.describe("The printer can staple or punch."),
     options: z
       .partialRecord(optionName, z.array(z.string()))
       .exactOptional()
       .describe("The printer's trays, paper types, bins, finishes and other options, as IPP keywords."),
     loaded: z.array(loadedTray).exactOptional().describe("The paper that the printer reports in its trays."),
-    passesOn: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The device is a print server that forwards jobs, so it never knows what was actually printed.",
-      ),
+    passesOn: optionalFlag.describe(
+      "The device is a print server that forwards jobs, so it never knows what was actually printed.",
+    ),
     snmp: z
       .object({
         user: z.string(),
         authentication: authentication.exactOptional(),
-        encrypts: z.literal(true).exactOptional(),
+        encrypts: optionalFlag,
       })
       .exactOptional()
       .describe("The SNMP version 3 user that is configured for this printer."),
@@ -175,18 +168,12 @@ export const printerView = z
       .describe(
         "How the printer counts, as its calibration showed. `perCopy`: it reports the pages of one copy.",
       ),
-    singleCopies: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The printer ignored the request for a second copy when its page counting was tested, so the box produces the copies itself.",
-      ),
-    countsNothing: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The printer reported no pages when its page counting was tested, so jobs are charged for the pages sent to it.",
-      ),
+    singleCopies: optionalFlag.describe(
+      "The printer ignored the request for a second copy when its page counting was tested, so the box produces the copies itself.",
+    ),
+    countsNothing: optionalFlag.describe(
+      "The printer reported no pages when its page counting was tested, so jobs are charged for the pages sent to it.",
+    ),
     calibration: calibration.exactOptional(),
     habits: z
       .array(z.object({ habit: z.string(), sentence: z.string() }))

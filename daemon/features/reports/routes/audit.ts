@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { auditThings } from "#domain/reports/audit-acts.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { count, time } from "#http/schemas/shapes.ts";
+import { count, optionalFlag, time } from "#http/schemas/shapes.ts";
 
 export const auditFormats = ["csv", "xlsx"] as const;
 const name = z.string().trim().min(1).max(200);
@@ -44,7 +44,7 @@ const auditEntry = z
       .array(z.string())
       .describe("Further facts in the reader's language, such as a value before and after."),
     address: z.string().exactOptional().describe("For a sign-in or an attempt: the client's address."),
-    failed: z.literal(true).exactOptional().describe("Marks a failed attempt, a lock or a refusal."),
+    failed: optionalFlag.describe("Marks a failed attempt, a lock or a refusal."),
   })
   .meta({ id: "AuditEntry" });
 export type AuditEntry = z.output<typeof auditEntry>;

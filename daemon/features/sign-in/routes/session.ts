@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { permissions } from "#domain/access/role-permissions.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done, queryBoolean, typedLogin } from "#http/schemas/shapes.ts";
+import { done, optionalFlag, queryBoolean, typedLogin } from "#http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";
 
 export const sessionView = z
@@ -10,28 +10,18 @@ export const sessionView = z
     login: z.string(),
     name: z.string(),
     roles: z.array(z.string()),
-    needsSecondFactor: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "True if the user cannot use their role or manage their budget until they set up a second factor.",
-      ),
-    offersSecondFactor: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The user has a second factor or heads a budget, so the portal shows its set-up even without a role.",
-      ),
-    needsNewPassword: z
-      .literal(true)
-      .exactOptional()
-      .describe("The user's roles are withheld until an administrator sets their password anew."),
-    mustChangePassword: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "The user has signed in with a slip or a link. Nothing else works before `PUT /api/v1/me/password`.",
-      ),
+    needsSecondFactor: optionalFlag.describe(
+      "True if the user cannot use their role or manage their budget until they set up a second factor.",
+    ),
+    offersSecondFactor: optionalFlag.describe(
+      "The user has a second factor or heads a budget, so the portal shows its set-up even without a role.",
+    ),
+    needsNewPassword: optionalFlag.describe(
+      "The user's roles are withheld until an administrator sets their password anew.",
+    ),
+    mustChangePassword: optionalFlag.describe(
+      "The user has signed in with a slip or a link. Nothing else works before `PUT /api/v1/me/password`.",
+    ),
     permissions: z
       .array(z.enum(permissions))
       .describe("The user's administrative permissions, which decide the pages that the console shows."),
@@ -39,10 +29,9 @@ export const sessionView = z
       .object({ sites: z.array(z.string()), departments: z.array(z.string()) })
       .exactOptional()
       .describe("The sites and departments to which the user's roles are limited."),
-    visit: z
-      .literal(true)
-      .exactOptional()
-      .describe("The user is a visitor without an account, and is shown the visitors' page."),
+    visit: optionalFlag.describe(
+      "The user is a visitor without an account, and is shown the visitors' page.",
+    ),
     language: z
       .string()
       .exactOptional()
@@ -148,7 +137,7 @@ export const sessionRoutes = defineRoutes("session", {
     who: "anyone",
     answer: z.object({
       services: z.array(z.object({ name: z.string(), title: z.string() })),
-      libraryCards: z.literal(true).exactOptional().describe("Set if patrons sign in with barcode and PIN."),
+      libraryCards: optionalFlag.describe("Set if patrons sign in with barcode and PIN."),
     }),
   },
   "GET /api/v1/session": {

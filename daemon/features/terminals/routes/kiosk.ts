@@ -2,7 +2,15 @@
 // and it acts as that terminal's keypad.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "#http/schemas/shapes.ts";
+import {
+  cardNumber,
+  done,
+  jobSecret,
+  optionalFlag,
+  terminalName,
+  time,
+  typedLogin,
+} from "#http/schemas/shapes.ts";
 import type { Screen } from "#terminals/screen.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
@@ -59,10 +67,7 @@ export const kioskView = z
       .string()
       .exactOptional()
       .describe("The title of a sign-in service whose passwords do not work at a terminal."),
-    libraryCards: z
-      .literal(true)
-      .exactOptional()
-      .describe("Set if the number of a library card can be typed like a code."),
+    libraryCards: optionalFlag.describe("Set if the number of a library card can be typed like a code."),
     simulated: z
       .boolean()
       .describe("The terminal has a simulated reader, so the page shows the demo controls."),

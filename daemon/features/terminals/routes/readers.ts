@@ -2,7 +2,14 @@
 
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { cardNumber, done, profileName, queryBoolean, terminalName } from "#http/schemas/shapes.ts";
+import {
+  cardNumber,
+  done,
+  optionalFlag,
+  profileName,
+  queryBoolean,
+  terminalName,
+} from "#http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
 import { deviceBoxQuery } from "./terminals.ts";
 
@@ -68,10 +75,9 @@ export const pluggedInDevice = z
         "The USB socket or the name of a PC/SC reader. It tells apart devices that have the same USB ids and serial number. A reader that is not connected by USB has the USB ids 0000.",
       ),
     name: z.string().exactOptional().describe("The manufacturer's name for the device."),
-    known: z
-      .literal(true)
-      .exactOptional()
-      .describe("A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess."),
+    known: optionalFlag.describe(
+      "A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess.",
+    ),
     could: z
       .array(z.object({ driver: z.string(), kind: deviceKind }))
       .exactOptional()
@@ -92,7 +98,7 @@ export const readerRoutes = defineRoutes("terminals", {
     query: z.strictObject({ allBoxes: queryBoolean.exactOptional() }),
     answer: z.object({
       devices: z.array(pluggedInDevice),
-      simulated: z.literal(true).exactOptional().describe("Simulated devices can be added too."),
+      simulated: optionalFlag.describe("Simulated devices can be added too."),
     }),
   },
   "GET /api/v1/reader-profiles": {

@@ -2,7 +2,7 @@
 // kiosk's printers.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done, printerName, time } from "#http/schemas/shapes.ts";
+import { done, optionalFlag, printerName, time } from "#http/schemas/shapes.ts";
 
 const trouble = z.enum(["jam", "empty", "off"]);
 
@@ -54,7 +54,7 @@ export const simulationRoutes = defineRoutes("screen", {
     answer: z.object({
       type: z.enum(["image/png", "image/jpeg"]),
       data: z.base64(),
-      monochrome: z.literal(true).exactOptional(),
+      monochrome: optionalFlag,
     }),
   },
 });

@@ -12,7 +12,15 @@ import {
 } from "#domain/limits/print-terms.ts";
 import { budgetKinds } from "#domain/limits/purse.ts";
 import { defineRoutes } from "#http/route.ts";
-import { count, moneyOut, purse, queryBoolean, sharedMark, version } from "#http/schemas/shapes.ts";
+import {
+  count,
+  moneyOut,
+  optionalFlag,
+  purse,
+  queryBoolean,
+  sharedMark,
+  version,
+} from "#http/schemas/shapes.ts";
 import { payerView } from "./payers.ts";
 import { printTerms, somePrintTerms } from "./print-terms.ts";
 import { quotaView } from "./quotas.ts";
@@ -24,15 +32,11 @@ const disagreement = z.object({
   function: z.enum(printerFunctions).exactOptional(),
   winner: z.string().describe("The group whose setting applies instead, to as many people as `people` says."),
   people: z.int(),
-  never: z.literal(true).exactOptional().describe("Set if that group says `never`."),
-  freesOnlyThem: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set if only these people would gain the right if that group said `no` instead."),
-  offers: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set if that group's quota wins because it offers its pages."),
+  never: optionalFlag.describe("Set if that group says `never`."),
+  freesOnlyThem: optionalFlag.describe(
+    "Set if only these people would gain the right if that group said `no` instead.",
+  ),
+  offers: optionalFlag.describe("Set if that group's quota wins because it offers its pages."),
 });
 
 const somePeople = z.object({
@@ -121,10 +125,7 @@ const card = z.object({
     .describe("Where its settings lose to another group's: the ten that concern the most people."),
   disagreementCount: z.int(),
   obstacle: z.enum(obstacles).exactOptional().describe("Why none of its people can print."),
-  isUnpaid: z
-    .literal(true)
-    .exactOptional()
-    .describe("Set if its people prepay, and none has enough credit for a page."),
+  isUnpaid: optionalFlag.describe("Set if its people prepay, and none has enough credit for a page."),
   terms: printTerms.describe(
     "The payer, quotas and printers that apply to most of its people, or would apply to its first member.",
   ),

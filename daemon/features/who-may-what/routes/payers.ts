@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
 import { pageQuery } from "#http/schemas/lists.ts";
-import { done, purse, purseStanding, text, typedLogin, version } from "#http/schemas/shapes.ts";
+import { done, optionalFlag, purse, purseStanding, text, typedLogin, version } from "#http/schemas/shapes.ts";
 
 const kind = z.enum(["user", "group"]);
 const params = z.object({ kind, name: text.describe("A login, or the name of a group.") });
@@ -34,12 +34,9 @@ const pursesView = z
       .describe(
         "Every purse that may be chosen, the preset one first. `spendable` is absent where there is no limit.",
       ),
-    hasMore: z
-      .literal(true)
-      .exactOptional()
-      .describe(
-        "True if the user may print for every activity and not all those budgets are listed. `search` finds the others.",
-      ),
+    hasMore: optionalFlag.describe(
+      "True if the user may print for every activity and not all those budgets are listed. `search` finds the others.",
+    ),
   })
   .meta({ id: "Purses" });
 export type PursesView = z.output<typeof pursesView>;

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { spans } from "#domain/calendar.ts";
 import { beyondQuotaChoices, quotaUnits } from "#domain/limits/quota.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { done, text, version } from "#http/schemas/shapes.ts";
+import { done, optionalFlag, text, version } from "#http/schemas/shapes.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
 const params = z.object({
@@ -25,7 +25,7 @@ const limits = {
 };
 
 /** Present if the quota offers what it counts. Beyond it a job is refused, or paid from credit. */
-const offer = { offered: z.literal(true).exactOptional(), beyond: beyond.exactOptional() };
+const offer = { offered: optionalFlag, beyond: beyond.exactOptional() };
 
 export const quotaView = z
   .object({
@@ -47,10 +47,9 @@ export const quotaLine = z
     unit: z.enum([...quotaUnits, "sheets"]),
     limit: z.int().describe("Money is in ten-thousandths of the currency unit."),
     nextLimit: z.int().exactOptional().describe("Set if the next period has another limit."),
-    isIdle: z
-      .literal(true)
-      .exactOptional()
-      .describe("Set if these offered pages are not used, because a budget or the establishment pays."),
+    isIdle: optionalFlag.describe(
+      "Set if these offered pages are not used, because a budget or the establishment pays.",
+    ),
     used: z.int(),
     left: z.int().describe("What is neither used nor set aside."),
     rest: z.int().describe("All that remains, including what is set aside for boxes."),
@@ -60,7 +59,7 @@ export const quotaLine = z
         z.object({
           box: z.string(),
           amount: z.int().describe("Money is in ten-thousandths of the currency unit."),
-          cutOff: z.literal(true).exactOptional().describe("True if the box is unreachable."),
+          cutOff: optionalFlag.describe("True if the box is unreachable."),
         }),
       )
       .describe(

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "#domain/limits/access-right.ts";
 import { caveats } from "#domain/limits/print-terms.ts";
 import { defineRoutes, usualSafeguards } from "#http/route.ts";
-import { printerName, text, typedLogin } from "#http/schemas/shapes.ts";
+import { optionalFlag, printerName, text, typedLogin } from "#http/schemas/shapes.ts";
 import { nextPage } from "./print-terms.ts";
 
 const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
@@ -77,7 +77,7 @@ export const rightRoutes = defineRoutes("people", {
             .describe(
               "The user group whose access right decided the result. `*` stands for users in no other group. Absent if no right applies.",
             ),
-          never: z.literal(true).exactOptional().describe("Set if that group's right is `never`."),
+          never: optionalFlag.describe("Set if that group's right is `never`."),
         }),
       ),
       printers: z

@@ -16,6 +16,7 @@ import {
   login,
   maxSettingsBodyBytes,
   moneyOut,
+  optionalFlag,
   printerName,
   queueName,
   text,
@@ -94,7 +95,7 @@ const actionSchema = <P extends z.ZodType>(printer: P) =>
       .strictObject({
         do: z.literal("watermark"),
         message: text.max(maxWatermarkMessageLength).exactOptional(),
-        diagonal: z.literal(true).exactOptional(),
+        diagonal: optionalFlag,
       })
       .describe(
         "Stamps name, date, printer, number and `message` at the foot of each side; with `diagonal`, also across it.",
@@ -110,7 +111,7 @@ const actionSchema = <P extends z.ZodType>(printer: P) =>
 const ruleFields = {
   id: z.string().min(1).max(64),
   title: text.exactOptional(),
-  off: z.literal(true).exactOptional(),
+  off: optionalFlag,
 };
 const rule = z.strictObject({
   ...ruleFields,
