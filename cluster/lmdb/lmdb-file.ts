@@ -42,17 +42,6 @@ export interface StoredRecord {
 /** A record's name and its new content; undefined deletes it. */
 export type RecordWrite = readonly [name: string, record: Buffer | undefined];
 
-/**
- * A read-only snapshot of the file, unaffected by later writes. LMDB reuses none of the snapshot's pages
- * until the snapshot is released.
- */
-export interface PinnedSnapshot {
-  read(name: string): StoredRecord | undefined;
-  /** Like {@link LmdbFile.entries}, but entries with a bad checksum are reported to `damaged` and skipped. */
-  entries(after: string | undefined, limit: number, damaged: (key: string) => void): KeyValue[];
-  release(): void;
-}
-
 /** An open LMDB file. A committed write becomes visible to readers only when `show()` is called. */
 export class LmdbFile {
   #database: RootDatabase<Buffer, string>;
@@ -90,7 +79,12 @@ export class LmdbFile {
    * record.
    */
   read(name: string): StoredRecord | undefined {
-    return this.#read(name, this.#readTransaction);
+    this.#checkOpen();
+    const bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction: this.#readTransaction });
+    if (bytes === undefined) return undefined;
+    const size = bytes.length; // the record's size; LMDB's reused buffer is really longer than its `length`
+    if (!isIntact(name, bytes, size)) throw damagedRecordError(name);
+    return { bytes, size };
   }
 
   entry(key: string): Entry | undefined {
@@ -100,20 +94,22 @@ export class LmdbFile {
 
   /** Lists up to `limit` entries under a prefix, in byte order of the keys, which is LMDB's own. */
   entries(prefix: string, after: string | undefined, limit: number): KeyValue[] {
-    const refuse = (key: string): never => {
-      throw damagedRecordError(entryName(key));
-    };
-    return this.#entries(prefix, after, limit, refuse, this.#readTransaction);
-  }
-
-  pin(): PinnedSnapshot {
-    const transaction = this.#readTransaction as Transaction & { use(): void };
-    transaction.use();
-    return {
-      read: (name) => this.#read(name, transaction),
-      entries: (after, limit, onDamaged) => this.#entries("", after, limit, onDamaged, transaction),
-      release: () => transaction.done(),
-    };
+    this.#checkOpen();
+    const items: KeyValue[] = [];
+    const startsAfterKey =
+      after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
+    const start = entryName(startsAfterKey ? after : prefix);
+    for (const { key: name, value } of this.#database.getRange({
+      start,
+      exclusiveStart: startsAfterKey,
+      transaction: this.#readTransaction,
+    })) {
+      if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
+      if (!isIntact(name, value, value.length)) throw damagedRecordError(name);
+      const { value: text, revision } = decodeEntry(value, value.length);
+      items.push({ key: name.slice(1), value: text, revision });
+    }
+    return items;
   }
 
   /**
@@ -169,43 +165,6 @@ export class LmdbFile {
    */
   #checkOpen(): void {
     if (this.#isClosed) throw new StoreUnavailable("the store is closed");
-  }
-
-  #read(name: string, transaction: Transaction): StoredRecord | undefined {
-    this.#checkOpen();
-    const bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction });
-    if (bytes === undefined) return undefined;
-    const size = bytes.length; // the record's size; LMDB's reused buffer is really longer than its `length`
-    if (!isIntact(name, bytes, size)) throw damagedRecordError(name);
-    return { bytes, size };
-  }
-
-  #entries(
-    prefix: string,
-    after: string | undefined,
-    limit: number,
-    damaged: (key: string) => void,
-    transaction: Transaction,
-  ): KeyValue[] {
-    this.#checkOpen();
-    const items: KeyValue[] = [];
-    const startsAfterKey =
-      after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
-    const start = entryName(startsAfterKey ? after : prefix);
-    for (const { key: name, value } of this.#database.getRange({
-      start,
-      exclusiveStart: startsAfterKey,
-      ...(transaction ? { transaction } : {}),
-    })) {
-      if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
-      if (!isIntact(name, value, value.length)) {
-        damaged(name.slice(1));
-        continue;
-      }
-      const { value: text, revision } = decodeEntry(value, value.length);
-      items.push({ key: name.slice(1), value: text, revision });
-    }
-    return items;
   }
 
   /**

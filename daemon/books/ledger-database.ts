@@ -65,6 +65,11 @@ export class BooksFile {
   readonly #prepared = new Map<string, StatementSync>();
   #seq = 0;
   #hash: Uint8Array = initialChainHash;
+  /**
+   * Whether the last ledger row has a salt. The hash of such a row is computed from salted hashes of its
+   * personal fields, so that the fields can be erased later without changing it. Once one row has a salt, all
+   * later rows have one too.
+   */
   #isSalted = false;
   /**
    * Caches how far the outbox has been copied into the ledger. The value is read before every command, and
@@ -155,15 +160,6 @@ export class BooksFile {
   /** Hash of the last row. */
   get end(): Uint8Array {
     return this.#hash;
-  }
-
-  /**
-   * Whether the last ledger row has a salt. The hash of such a row is computed from salted hashes of its
-   * personal fields, so that the fields can be erased later without changing it. Once one row has a salt, all
-   * later rows have one too.
-   */
-  get isSalted(): boolean {
-    return this.#isSalted;
   }
 
   /**

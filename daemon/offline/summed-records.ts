@@ -100,10 +100,6 @@ export class RecordDelta {
     return sum;
   }
 
-  get isEmpty(): boolean {
-    return this.#additions.length === 0;
-  }
-
   #count(by: ReadonlyMap<string, number>, sign: 1 | -1): void {
     for (const [name, delta] of by) this.#total.set(name, (this.#total.get(name) ?? 0) + sign * delta);
   }

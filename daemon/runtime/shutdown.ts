@@ -11,11 +11,6 @@ export interface Shutdown {
    * timed out.
    */
   run(reason: string): Promise<readonly string[]>;
-  /**
-   * Shuts down on SIGTERM or SIGINT, then exits with 0 if everything stopped and 3 otherwise. A second signal
-   * exits at once.
-   */
-  handleSignals(): void;
   readonly begun: boolean;
 }
 
@@ -48,22 +43,13 @@ export function createShutdown({
     return failed;
   };
 
-  const shutdown: Shutdown = {
+  return {
     add: (name, stop) => void steps.push({ name, stop }),
     run: (reason) => (ending ??= stopAll(reason)),
-    handleSignals: () => {
-      for (const signal of ["SIGTERM", "SIGINT"] as const) {
-        process.on(signal, () => {
-          if (ending) process.exit(3);
-          void shutdown.run(signal).then((failed) => process.exit(failed.length === 0 ? 0 : 3));
-        });
-      }
-    },
     get begun() {
       return ending !== undefined;
     },
   };
-  return shutdown;
 }
 
 /** Stops one component. Resolves to its error, or to undefined on success. */

@@ -1,8 +1,5 @@
 // Tests periodic tasks and orderly shutdown.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { join } from "node:path";
 import { test } from "node:test";
 import { createLog } from "#runtime/logs/log.ts";
 import { runEvery } from "#runtime/periodic-tasks.ts";
@@ -109,20 +106,4 @@ test("shutdown runs in reverse start order, and a failing or hanging step does n
   assert.deepEqual(await shutdown.run("again"), ["failing", "hanging"]);
   assert.equal(order.length, 4);
   assert.equal(clock.waiting, 0);
-});
-
-test("SIGTERM stops the process in order and exits 0; with a step that fails it exits 3", async () => {
-  for (const [fails, code] of [
-    ["", 0],
-    ["fails", 3],
-  ] as const) {
-    const child = spawn(process.execPath, [join(import.meta.dirname, "stopping-child.ts"), fails], {
-      stdio: ["ignore", "pipe", "ignore"],
-    });
-    const exited = once(child, "exit");
-    const [ready] = await once(child.stdout, "data");
-    assert.equal(String(ready), "ready\n");
-    child.kill("SIGTERM");
-    assert.deepEqual(await exited, [code, null]);
-  }
 });
